@@ -29,20 +29,16 @@ final class JournaledRecords {
     /** Precedes the key of a page in the journal. No idempotency ID is this long. */
     private static final Bytes PAGE = Bytes.utf8("page-of-collection-");
 
-    private final IdempotencyJournal journal;
-    private NavigableMap<Bytes, Record> records = new TreeMap<>();
+    final Journal<Record> journal;
+ private final NavigableMap<Bytes, Record> records;
 
-    JournaledRecords(IdempotencyJournal journal) {
-        this.journal = journal;
+ JournaledRecords(Journal<Record> journal) { this.journal = journal; this.records = journal.entries;
     }
 
     static Bytes journalKey(Space space, Bytes key) {
         return space == Space.PAGES ? new BytePacker(0).raw(PAGE).raw(key).toBytes() : key;
     }
 
-    void load() throws IOException {
-        records = journal.read();
-    }
 
     Optional<Record> read(Space space, Bytes key) {
         return Optional.ofNullable(records.get(journalKey(space, key)));
@@ -72,7 +68,7 @@ final class JournaledRecords {
                 .toList();
     }
 
-    /** Durably journals a batch; returns what {@link #apply} needs. */
+    /** Durably journals a batch; returns what {@link Journal#apply} needs. */
     Map<Bytes, Optional<Record>> write(KeyRanges cleared, List<StoredChange> changes) throws IOException {
         Map<Bytes, Optional<Record>> byKey = new LinkedHashMap<>();
         if (!cleared.isEmpty()) {
@@ -88,18 +84,9 @@ final class JournaledRecords {
                 byKey.put(key, change.record());
             }
         }
-        journal.append(byKey, records);
+        journal.append(byKey);
         return byKey;
     }
 
-    /** Makes a journaled batch visible. */
-    void apply(Map<Bytes, Optional<Record>> written) {
-        written.forEach(
-                (key, record) -> record.ifPresentOrElse(found -> records.put(key, found), () -> records.remove(key)));
-    }
 
-    void delete() throws IOException {
-        records = new TreeMap<>();
-        journal.delete();
-    }
 }

@@ -69,8 +69,8 @@ final class JsonInstall {
     private void finishKeys() throws IOException {
         Path replacement = directory.resolve(KEYS);
         if (Files.exists(replacement)) {
-            NavigableSet<Bytes> removed = layout.journal(partition).read();
-            removed.removeAll(new KeyJournal(directory, KEYS).read());
+            Set<Bytes> removed = layout.journal(partition).load().entries.keySet();
+ removed.removeAll(new Journal<>(directory, KEYS, Journal.KEYS).load().entries.keySet());
             for (Bytes key : removed) {
                 Files.deleteIfExists(layout.root().resolve(JsonNames.of(key)));
             }

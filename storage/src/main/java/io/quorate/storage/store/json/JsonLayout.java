@@ -1,4 +1,5 @@
 package io.quorate.storage.store.json;
+import io.quorate.api.Record;
 
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
@@ -16,8 +17,8 @@ import java.util.regex.Pattern;
  * @param root one human-readable file for each key
  * @param metadata the parent of all directories below
  * @param replicas {@code <partition>}: the replica's meta record
- * @param journals {@code <partition>}: its {@link KeyJournal}
- * @param idempotency {@code <partition>}: its {@link IdempotencyJournal}; named {@code remembered} on disk
+ * @param journals {@code <partition>}: its {@link Journal#KEYS}
+ * @param idempotency {@code <partition>}: its {@link Journal#RECORDS}; named {@code remembered} on disk
  * @param temporary temporary key files awaiting their rename; emptied at startup
  * @param staged {@code <partition>-<number>/}: incomplete incoming snapshots; emptied at startup
  * @param installing {@code <partition>/}: a committed snapshot whose files are being moved into place
@@ -57,12 +58,10 @@ record JsonLayout(
         return replicas.resolve(Integer.toString(partition));
     }
 
-    KeyJournal journal(int partition) {
-        return new KeyJournal(journals, Integer.toString(partition));
+    Journal<Boolean> journal(int partition) { return new Journal<>(journals, Integer.toString(partition), Journal.KEYS);
     }
 
-    IdempotencyJournal idempotencyJournal(int partition) {
-        return new IdempotencyJournal(idempotency, Integer.toString(partition));
+    Journal<Record> idempotencyJournal(int partition) { return new Journal<>(idempotency, Integer.toString(partition), Journal.RECORDS);
     }
 
     Path installing(int partition) {

@@ -64,7 +64,7 @@ final class JsonReplica {
         durable = Files.exists(file) ? JsonInstall.readMeta(file, partition) : null;
         meta = durable;
         files.load();
-        journaled.load();
+        journaled.journal.load();
         if (durable == null || !durable.present()) {
             deleteContent();
         }
@@ -131,7 +131,7 @@ final class JsonReplica {
     private void writeJournaled(KeyRanges cleared, List<StoredChange> changes) throws IOException {
         var written = journaled.write(cleared, changes);
         try (var _ = acquire(lock.writeLock())) {
-            journaled.apply(written);
+            written.forEach(journaled.journal::apply);
             // A drop or a clear also removes garbage records, which the changes do not name.
             written.forEach((key, record) -> indexExpiry(JournaledRecords.spaceKey(key), record));
         }
@@ -163,7 +163,7 @@ final class JsonReplica {
             durable = JsonInstall.commit(layout, staged, next).finish();
             meta = durable;
             files.load();
-            journaled.load();
+            journaled.journal.load();
             expiries = newExpiries;
         }
     }
@@ -171,7 +171,7 @@ final class JsonReplica {
     private void deleteContent() throws IOException {
         try (var _ = acquire(lock.writeLock())) {
             expiries = new ExpiryIndex();
-            journaled.delete();
+            journaled.journal.delete();
             files.delete();
         }
     }

@@ -24,10 +24,8 @@ final class JsonSnapshotSink implements SnapshotSink {
     private final JsonStore store;
     private final int partition;
     private final Path directory;
-    private final KeyJournal keyJournal;
-    private final IdempotencyJournal idempotencyJournal;
-    private final List<Bytes> keys = new ArrayList<>();
-    private final NavigableMap<Bytes, Record> idempotency = new TreeMap<>();
+    private final Journal<Boolean> keyJournal;
+    private final Journal<Record> idempotencyJournal;
     private final ExpiryIndex expiries = new ExpiryIndex();
     private final SnapshotChunkReader chunks = new SnapshotChunkReader();
     private boolean finished;
@@ -36,11 +34,11 @@ final class JsonSnapshotSink implements SnapshotSink {
         this.store = store;
         this.partition = partition;
         this.directory = directory;
-        this.keyJournal = new KeyJournal(directory, JsonInstall.KEYS);
-        this.idempotencyJournal = new IdempotencyJournal(directory, JsonInstall.IDEMPOTENCY);
+        this.keyJournal = new Journal<>(directory, JsonInstall.KEYS, Journal.KEYS);
+        this.idempotencyJournal = new Journal<>(directory, JsonInstall.IDEMPOTENCY, Journal.RECORDS);
         Files.createDirectory(directory);
-        keyJournal.create();
-        idempotencyJournal.create();
+        keyJournal.rewrite();
+        idempotencyJournal.rewrite();
     }
 
     @Override
@@ -57,7 +55,7 @@ final class JsonSnapshotSink implements SnapshotSink {
 
     private void stage(List<KeyRecord> pairs) throws IOException {
         Map<Path, Bytes> contents = new LinkedHashMap<>();
-        List<Bytes> added = new ArrayList<>();
+        Map<Bytes, Optional<Boolean>> added = new LinkedHashMap<>();
         Map<Bytes, Optional<Record>> idempotencyPuts = new LinkedHashMap<>();
         for (KeyRecord pair : pairs) {
             Bytes key = pair.key();
@@ -66,17 +64,15 @@ final class JsonSnapshotSink implements SnapshotSink {
             switch (pair.space()) {
                 case KEYS -> {
                     contents.put(directory.resolve(JsonNames.of(key)), JsonRecords.encode(key, record));
-                    added.add(key);
+                    added.put(key, Optional.of(true));
                 }
                 case SYSTEM, PAGES ->
                     idempotencyPuts.put(JournaledRecords.journalKey(pair.space(), key), Optional.of(record));
             }
         }
         DurableFiles.writeAll(contents);
-        keyJournal.append(added, List.of(), keys);
-        keys.addAll(added);
-        idempotencyJournal.append(idempotencyPuts, idempotency);
-        idempotencyPuts.forEach((key, record) -> idempotency.put(key, record.orElseThrow()));
+        keyJournal.append(added); added.forEach(keyJournal::apply);
+        idempotencyJournal.append(idempotencyPuts); idempotencyPuts.forEach(idempotencyJournal::apply);
     }
 
     @Override

@@ -22,8 +22,7 @@ import java.util.TreeSet;
 /** A replica's key files and key set. Allows concurrent readers, but writes need exclusive access. */
 final class KeyFiles {
     private final JsonLayout layout;
-    private final KeyJournal journal;
-    private NavigableSet<Bytes> keys = new TreeSet<>();
+    private final Journal<Boolean> journal;
 
     KeyFiles(int partition, JsonLayout layout) {
         this.layout = layout;
@@ -31,47 +30,44 @@ final class KeyFiles {
     }
 
     void load() throws IOException {
-        keys = journal.read();
+        journal.load();
     }
 
     /** A live view of the key set. */
     NavigableSet<Bytes> keys() {
-        return keys;
+        return journal.entries.navigableKeySet();
     }
 
     /** Durably writes the records to temporary files, and journals added and removed keys. */
     void write(List<StoredChange> changes) throws IOException {
         Map<Path, Bytes> contents = new LinkedHashMap<>();
-        List<Bytes> added = new ArrayList<>();
-        List<Bytes> removed = new ArrayList<>();
+        Map<Bytes, Optional<Boolean>> addedOrRemoved = new LinkedHashMap<>();
         for (StoredChange change : changes) {
             Bytes key = change.key();
             change.record().ifPresent(record -> contents.put(temporary(key), JsonRecords.encode(key, record)));
-            if (change.record().isPresent() != keys.contains(key)) {
-                (change.record().isPresent() ? added : removed).add(key);
+            if (change.isDeletion() == keys().contains(key)) { addedOrRemoved.put(key, change.record().map(_ -> true));
             }
         }
         DurableFiles.writeAll(contents);
-        journal.append(added, removed, keys);
+        journal.append(addedOrRemoved);
     }
 
     /** Renames the temporary file into place, or deletes the key's file. */
     void rename(StoredChange change) throws IOException {
         if (change.record().isPresent()) {
             DurableFiles.move(temporary(change.key()), file(change.key()));
-            keys.add(change.key());
-        } else if (keys.remove(change.key())) {
+            journal.apply(change.key(), Optional.of(true));
+        } else if (keys().remove(change.key())) {
             Files.deleteIfExists(file(change.key()));
         }
     }
 
     /** Deletes all keys, durably. */
     void delete() throws IOException {
-        for (Bytes key : keys) {
+        for (Bytes key : keys()) {
             Files.deleteIfExists(file(key));
         }
         Directories.sync(layout.root());
-        keys = new TreeSet<>();
         journal.delete();
     }
 
@@ -92,7 +88,7 @@ final class KeyFiles {
 
     /** Indexes the expiry times of all readable records. */
     void addExpiries(ExpiryIndex expiries) {
-        keys.forEach(key -> readable(key).ifPresent(record -> expiries.put(new SpaceKey(Space.KEYS, key), record)));
+        keys().forEach(key -> readable(key).ifPresent(record -> expiries.put(new SpaceKey(Space.KEYS, key), record)));
     }
 
     private Optional<Record> readable(Bytes key) {

@@ -29,8 +29,13 @@ class IdempotencyJournalTest {
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
-    private IdempotencyJournal journal() {
-        return new IdempotencyJournal(directory, "5");
+    private Journal<Record> journal() {
+        return new Journal<>(directory, "5", Journal.RECORDS);
+    }
+
+    private static void append(Journal<Record> journal, Map<Bytes, Optional<Record>> changes) throws Exception {
+        journal.append(changes);
+        changes.forEach(journal::apply);
     }
 
     private static Map<Bytes, Optional<Record>> change(String key, Optional<Record> record) {
@@ -39,45 +44,45 @@ class IdempotencyJournalTest {
 
     @Test
     void theJournalMatchesTheGoldenText() throws Exception {
-        IdempotencyJournal journal = journal();
-        journal.append(change("a=", Optional.of(DONE)), Map.of());
-        journal.append(change("b", Optional.of(DONE)), Map.of());
-        journal.append(change("b", Optional.empty()), Map.of(key("a="), DONE, key("b"), DONE));
-        journal.append(change("never", Optional.empty()), Map.of(key("a="), DONE));
+        Journal<Record> journal = journal();
+        append(journal, change("a=", Optional.of(DONE)));
+        append(journal, change("b", Optional.of(DONE)));
+        append(journal, change("b", Optional.empty()));
+        append(journal, change("never", Optional.empty()));
 
         assertThat(directory.resolve("5")).hasContent(GOLDEN);
-        assertThat(journal().read()).isEqualTo(Map.of(key("a="), DONE));
+        assertThat(journal().load().entries).isEqualTo(Map.of(key("a="), DONE));
     }
 
     @Test
     void aTornLineIsDropped() throws Exception {
-        journal().append(change("a", Optional.of(DONE)), Map.of());
+        append(journal(), change("a", Optional.of(DONE)));
         int before = (int) Files.size(directory.resolve("5"));
-        journal().append(change("b", Optional.of(DONE)), Map.of(key("a"), DONE));
+        append(journal(), change("b", Optional.of(DONE)));
         String whole = Files.readString(directory.resolve("5"));
         for (int length = before; length < whole.length() - 1; length++) {
             Files.writeString(directory.resolve("5"), whole.substring(0, length));
-            IdempotencyJournal torn = journal();
-            assertThat(torn.read()).isEqualTo(Map.of(key("a"), DONE));
-            torn.append(change("c", Optional.of(DONE)), Map.of(key("a"), DONE));
-            assertThat(journal().read()).isEqualTo(Map.of(key("a"), DONE, key("c"), DONE));
+            Journal<Record> torn = journal();
+            assertThat(torn.load().entries).isEqualTo(Map.of(key("a"), DONE));
+            append(torn, change("c", Optional.of(DONE)));
+            assertThat(journal().load().entries).isEqualTo(Map.of(key("a"), DONE, key("c"), DONE));
         }
     }
 
     @Test
     void onlyTheCorruptLineIsDropped() throws Exception {
-        journal().append(change("a", Optional.of(DONE)), Map.of());
-        journal().append(change("b", Optional.of(DONE)), Map.of());
+        append(journal(), change("a", Optional.of(DONE)));
+        append(journal(), change("b", Optional.of(DONE)));
         Path file = directory.resolve("5");
         Files.writeString(file, Files.readString(file).replace("+a=", "+c="));
-        assertThat(journal().read()).isEqualTo(Map.of(key("b"), DONE));
+        assertThat(journal().load().entries).isEqualTo(Map.of(key("b"), DONE));
         Files.writeString(file, "no journal\n");
-        assertThat(journal().read()).isEmpty();
+        assertThat(journal().load().entries).isEmpty();
     }
 
     @Test
     void theJournalIsCompacted() throws Exception {
-        IdempotencyJournal journal = journal();
+        Journal<Record> journal = journal();
         NavigableMap<Bytes, Record> records = new TreeMap<>();
         for (int i = 0; i < 3_000; i += 100) {
             Map<Bytes, Optional<Record>> changes = new LinkedHashMap<>();
@@ -85,12 +90,12 @@ class IdempotencyJournalTest {
             for (int j = i; j < i + 100; j++) {
                 changes.put(key("k" + j), Optional.of(DONE));
             }
-            journal.append(changes, records);
+            append(journal, changes);
             records.clear();
             changes.forEach((key, record) -> record.ifPresent(value -> records.put(key, value)));
         }
 
         assertThat(Files.readAllLines(directory.resolve("5"))).hasSizeLessThan(2_000);
-        assertThat(journal().read()).isEqualTo(records);
+        assertThat(journal().load().entries).isEqualTo(records);
     }
 }

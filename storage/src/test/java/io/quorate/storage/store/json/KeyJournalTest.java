@@ -1,4 +1,8 @@
 package io.quorate.storage.store.json;
+import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 
 import static io.quorate.storage.store.StoreSamples.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,8 +25,20 @@ class KeyJournalTest {
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
-    private KeyJournal journal() {
-        return new KeyJournal(directory, "5");
+    private Journal<Boolean> journal() {
+        return new Journal<>(directory, "5", Journal.KEYS);
+    }
+
+    private Set<Bytes> read() throws IOException {
+        return journal().load().entries.keySet();
+    }
+
+    private static void append(Journal<Boolean> journal, List<Bytes> added, List<Bytes> removed) throws IOException {
+        Map<Bytes, Optional<Boolean>> changes = new LinkedHashMap<>();
+        added.forEach(key -> changes.put(key, Optional.of(true)));
+        removed.forEach(key -> changes.put(key, Optional.empty()));
+        journal.append(changes);
+        changes.forEach(journal::apply);
     }
 
     private void write(String text) throws IOException {
@@ -31,12 +47,12 @@ class KeyJournalTest {
 
     @Test
     void theJournalMatchesTheGoldenText() throws Exception {
-        KeyJournal journal = journal();
-        journal.append(List.of(key("a"), key("/")), List.of(), List.of());
-        journal.append(List.of(), List.of(key("/")), List.of(key("/"), key("a")));
+        Journal<Boolean> journal = journal();
+        append(journal, List.of(key("a"), key("/")), List.of());
+        append(journal, List.of(), List.of(key("/")));
 
         assertThat(directory.resolve("5")).hasContent(GOLDEN);
-        assertThat(journal().read()).containsExactly(key("a"));
+        assertThat(read()).containsExactly(key("a"));
     }
 
     @Test
@@ -45,25 +61,25 @@ class KeyJournalTest {
         String rest = GOLDEN.substring(0, GOLDEN.length() - last.length());
         for (int length = 0; length < last.length(); length++) {
             write(rest + last.substring(0, length));
-            KeyJournal torn = journal();
-            NavigableSet<Bytes> keys = torn.read();
+            Journal<Boolean> torn = journal();
+            NavigableSet<Bytes> keys = new TreeSet<>(torn.load().entries.keySet());
             assertThat(keys).contains(key("a"));
-            torn.append(List.of(key("b")), List.of(), keys);
+            append(torn, List.of(key("b")), List.of());
             keys.add(key("b"));
-            assertThat(journal().read()).isEqualTo(keys);
+            assertThat(read()).isEqualTo(keys);
         }
     }
 
     @Test
     void onlyTheCorruptLineIsDropped() throws Exception {
         write(GOLDEN.replace("+a", "+b"));
-        assertThat(journal().read()).isEmpty();
+        assertThat(read()).isEmpty();
         write(GOLDEN.replace("-", "+"));
-        assertThat(journal().read()).containsExactly(key("/"), key("a"));
+        assertThat(read()).containsExactly(key("/"), key("a"));
         write("no journal\n");
-        assertThat(journal().read()).isEmpty();
+        assertThat(read()).isEmpty();
         write("");
-        assertThat(journal().read()).isEmpty();
+        assertThat(read()).isEmpty();
     }
 
     @Test
@@ -71,22 +87,22 @@ class KeyJournalTest {
         List<Bytes> many = new TreeSet<>(
                         IntStream.range(0, 600).mapToObj(i -> key("k" + i)).toList())
                 .stream().toList();
-        KeyJournal journal = journal();
+        Journal<Boolean> journal = journal();
         for (int i = 0; i < 5; i++) {
-            journal.append(many, List.of(), List.of());
-            journal.append(List.of(), many, many);
+            append(journal, many, List.of());
+            append(journal, List.of(), many);
         }
-        journal.append(List.of(key("last")), List.of(), List.of());
+        append(journal, List.of(key("last")), List.of());
 
         assertThat(Files.readAllLines(directory.resolve("5"))).hasSizeLessThan(2_500);
-        assertThat(journal().read()).containsExactly(key("last"));
+        assertThat(read()).containsExactly(key("last"));
     }
 
     @Test
     void aNewJournalIsEmpty() throws Exception {
-        assertThat(journal().read()).isEmpty();
-        journal().create();
-        assertThat(journal().read()).isEmpty();
+        assertThat(read()).isEmpty();
+        journal().rewrite();
+        assertThat(read()).isEmpty();
         journal().delete();
         assertThat(directory.resolve("5")).doesNotExist();
     }
