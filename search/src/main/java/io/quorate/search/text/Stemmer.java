@@ -1,37 +1,10 @@
 package io.quorate.search.text;
+import java.util.Locale;
 
 import io.quorate.api.Bytes;
 import io.quorate.redis.search.Language;
 import java.nio.charset.StandardCharsets;
 import org.tartarus.snowball.SnowballStemmer;
-import org.tartarus.snowball.ext.ArabicStemmer;
-import org.tartarus.snowball.ext.ArmenianStemmer;
-import org.tartarus.snowball.ext.BasqueStemmer;
-import org.tartarus.snowball.ext.CatalanStemmer;
-import org.tartarus.snowball.ext.DanishStemmer;
-import org.tartarus.snowball.ext.DutchStemmer;
-import org.tartarus.snowball.ext.EnglishStemmer;
-import org.tartarus.snowball.ext.FinnishStemmer;
-import org.tartarus.snowball.ext.FrenchStemmer;
-import org.tartarus.snowball.ext.GermanStemmer;
-import org.tartarus.snowball.ext.GreekStemmer;
-import org.tartarus.snowball.ext.HindiStemmer;
-import org.tartarus.snowball.ext.HungarianStemmer;
-import org.tartarus.snowball.ext.IndonesianStemmer;
-import org.tartarus.snowball.ext.IrishStemmer;
-import org.tartarus.snowball.ext.ItalianStemmer;
-import org.tartarus.snowball.ext.LithuanianStemmer;
-import org.tartarus.snowball.ext.NepaliStemmer;
-import org.tartarus.snowball.ext.NorwegianStemmer;
-import org.tartarus.snowball.ext.PortugueseStemmer;
-import org.tartarus.snowball.ext.RomanianStemmer;
-import org.tartarus.snowball.ext.RussianStemmer;
-import org.tartarus.snowball.ext.SerbianStemmer;
-import org.tartarus.snowball.ext.SpanishStemmer;
-import org.tartarus.snowball.ext.SwedishStemmer;
-import org.tartarus.snowball.ext.TamilStemmer;
-import org.tartarus.snowball.ext.TurkishStemmer;
-import org.tartarus.snowball.ext.YiddishStemmer;
 
 /** Reduces words to their stems with a Snowball stemmer. Not thread-safe. */
 public final class Stemmer {
@@ -44,37 +17,15 @@ public final class Stemmer {
     private final SnowballStemmer snowball;
 
     public Stemmer(Language language) {
-        snowball = switch (language) {
-            case ARABIC -> new ArabicStemmer();
-            case ARMENIAN -> new ArmenianStemmer();
-            case BASQUE -> new BasqueStemmer();
-            case CATALAN -> new CatalanStemmer();
-            case DANISH -> new DanishStemmer();
-            case DUTCH -> new DutchStemmer();
-            // Only the Latin words of a Chinese text have stems.
-            case CHINESE, ENGLISH -> new EnglishStemmer();
-            case FINNISH -> new FinnishStemmer();
-            case FRENCH -> new FrenchStemmer();
-            case GERMAN -> new GermanStemmer();
-            case GREEK -> new GreekStemmer();
-            case HINDI -> new HindiStemmer();
-            case HUNGARIAN -> new HungarianStemmer();
-            case INDONESIAN -> new IndonesianStemmer();
-            case IRISH -> new IrishStemmer();
-            case ITALIAN -> new ItalianStemmer();
-            case LITHUANIAN -> new LithuanianStemmer();
-            case NEPALI -> new NepaliStemmer();
-            case NORWEGIAN -> new NorwegianStemmer();
-            case PORTUGUESE -> new PortugueseStemmer();
-            case ROMANIAN -> new RomanianStemmer();
-            case RUSSIAN -> new RussianStemmer();
-            case SERBIAN -> new SerbianStemmer();
-            case SPANISH -> new SpanishStemmer();
-            case SWEDISH -> new SwedishStemmer();
-            case TAMIL -> new TamilStemmer();
-            case TURKISH -> new TurkishStemmer();
-            case YIDDISH -> new YiddishStemmer();
-        };
+        // Only the Latin words of a Chinese text have stems.
+        String name = (language == Language.CHINESE ? Language.ENGLISH : language).name();
+        // As in Lucene's SnowballFilter, the name of the language determines the class.
+        String type = "org.tartarus.snowball.ext." + name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT) + "Stemmer";
+        try {
+            snowball = (SnowballStemmer) Class.forName(type).getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Lucene has no stemmer for " + language, e);
+        }
     }
 
     /** Returns the stem of a lower-case word, which may be the word itself. */
