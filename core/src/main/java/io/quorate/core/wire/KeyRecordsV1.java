@@ -1,4 +1,5 @@
 package io.quorate.core.wire;
+import java.util.stream.IntStream;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -69,48 +70,28 @@ public final class KeyRecordsV1 {
     }
 
     /**
-     * Decodes a chunk lazily, in insertion order. Both this method and {@code next} throw {@link MalformedException}.
+     * Decodes a chunk lazily, in insertion order. Both this method and the iterator throw {@link MalformedException}.
      * Trailing bytes are detected when the last record is read.
      */
     public static Iterator<KeyRecord> read(Bytes chunk) {
-        return new Pairs(chunk);
+        ByteReader reader = new ByteReader(chunk);
+        reader.version("a snapshot chunk", VERSION);
+        int count = reader.fixed32();
+        if (count < 0 || (long) count * MIN_PAIR_BYTES > reader.remaining()) {
+            throw reader.malformed("count " + count + " with only " + reader.remaining() + " bytes left");
+        }
+        if (count == 0) {
+            reader.end();
+        }
+        return IntStream.range(0, count).mapToObj(index -> readPair(reader, index == count - 1)).iterator();
     }
 
-    private static final class Pairs implements Iterator<KeyRecord> {
-        private final ByteReader reader;
-        private int left;
-
-        Pairs(Bytes chunk) {
-            reader = new ByteReader(chunk);
-            reader.version("a snapshot chunk", VERSION);
-            left = reader.fixed32();
-            if (left < 0 || (long) left * MIN_PAIR_BYTES > reader.remaining()) {
-                throw reader.malformed("count " + left + " with only " + reader.remaining() + " bytes left");
-            }
-            endIfLast();
+    private static KeyRecord readPair(ByteReader reader, boolean isLast) {
+        KeyRecord pair = new KeyRecord(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader), RecordCodecV1.read(reader));
+        if (isLast) {
+            reader.end();
         }
-
-        @Override
-        public boolean hasNext() {
-            return left > 0;
-        }
-
-        @Override
-        public KeyRecord next() {
-            if (left == 0) {
-                throw new NoSuchElementException("no more records in the chunk");
-            }
-            KeyRecord pair =
-                    new KeyRecord(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader), RecordCodecV1.read(reader));
-            left--;
-            endIfLast();
-            return pair;
-        }
-
-        private void endIfLast() {
-            if (left == 0) {
-                reader.end();
-            }
-        }
+        return pair;
     }
+
 }
