@@ -31,7 +31,6 @@ public final class LogOpener {
     private final LogSettings settings;
     private final LogListener listener;
     private final LongSupplier newLogId;
-    private final LogCounters counters = new LogCounters();
     private final ReadWindow window = new ReadWindow();
 
     /** {@code newLogId} supplies the random ID of a new log. */
@@ -143,7 +142,7 @@ public final class LogOpener {
         }
         files.sync(); // make the previous process's renames durable before assigning new file names
         return new SegmentAllocator(
-                files, settings, counters, SegmentNames.nextSegmentId(names), SegmentNames.SPARE.ids(names));
+                files, settings, SegmentNames.nextSegmentId(names), SegmentNames.SPARE.ids(names));
     }
 
     private SharedLog.Start start(
@@ -154,6 +153,6 @@ public final class LogOpener {
         segment.write(first.seal(segment.segmentId(), logId, number, number - 1));
         SegmentInfo info =
                 new SegmentInfo(segment.segmentId(), first.firstSequence(), first.lastSequence(), segment.sizeBytes());
-        return new SharedLog.Start(logId, number, segment, info, older, allocator, counters);
+        return new SharedLog.Start(logId, number, segment, info, older, allocator);
     }
 }

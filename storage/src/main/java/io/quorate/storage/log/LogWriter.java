@@ -1,4 +1,5 @@
 package io.quorate.storage.log;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.quorate.storage.log.block.BlockBuffer;
 import io.quorate.storage.log.disk.SegmentFile;
@@ -20,7 +21,6 @@ final class LogWriter {
     private final PendingRecords pending;
     private final SegmentAllocator allocator;
     private final SegmentCatalog catalog;
-    private final LogCounters counters;
     private final Runnable maintenanceDue;
     private final long logId;
     private OpenSegment segment;
@@ -28,12 +28,20 @@ final class LogWriter {
     private volatile long durableSequence;
     private @Nullable BlockBuffer next;
 
+    // Statistics, which any thread may read.
+    private final AtomicLong recordsWritten = new AtomicLong();
+    private final AtomicLong bytesWritten = new AtomicLong();
+    private final AtomicLong syncs = new AtomicLong();
+    private final AtomicLong syncNanosTotal = new AtomicLong();
+
+    /** When the running sync began; 0 if there is none. */
+    volatile long syncStartNanos;
+
     LogWriter(SharedLog.Start start, PendingRecords pending, SegmentCatalog catalog, Runnable maintenanceDue) {
         this.pending = pending;
         this.catalog = catalog;
         this.maintenanceDue = maintenanceDue;
         allocator = start.allocator();
-        counters = start.counters();
         logId = start.logId();
         segment = start.segment();
         durableNumber = start.durableNumber();
@@ -42,6 +50,10 @@ final class LogWriter {
 
     long durableSequence() {
         return durableSequence;
+    }
+
+    LogStats stats() {
+        return new LogStats(recordsWritten.get(), bytesWritten.get(), syncs.get(), syncNanosTotal.get(), pending.pendingBytes());
     }
 
     /** Writes the next block, if any. After an exception the on-disk state is unknown. */
@@ -53,10 +65,8 @@ final class LogWriter {
             return Step.IDLE;
         }
         if (!segment.hasSpaceFor(next.blockBytes()) && !roll()) {
-            counters.starved = true;
             return Step.STARVED;
         }
-        counters.starved = false;
         BlockBuffer block = next;
         next = null;
         write(block);
@@ -93,13 +103,13 @@ final class LogWriter {
         ByteBuffer bytes = block.seal(segment.segmentId(), logId, durableNumber + 1, durableNumber);
         int length = bytes.remaining();
         long startNanos = System.nanoTime();
-        counters.syncStartNanos = startNanos;
+        syncStartNanos = startNanos;
         segment.write(bytes);
-        counters.syncStartNanos = 0;
-        counters.syncNanosTotal.addAndGet(System.nanoTime() - startNanos);
-        counters.syncs.incrementAndGet();
-        counters.bytesWritten.addAndGet(length);
-        counters.recordsWritten.addAndGet(block.recordCount());
+        syncStartNanos = 0;
+        syncNanosTotal.addAndGet(System.nanoTime() - startNanos);
+        syncs.incrementAndGet();
+        bytesWritten.addAndGet(length);
+        recordsWritten.addAndGet(block.recordCount());
         durableNumber++;
         durableSequence = block.lastSequence();
         if (catalog.wrote(durableSequence)) {

@@ -24,7 +24,6 @@ final class SegmentAllocator {
 
     private final LogFiles files;
     private final LogSettings settings;
-    private final LogCounters counters;
     private final ArrayDeque<Long> spares;
     private final AtomicReference<@Nullable OpenSegment> ready = new AtomicReference<>();
     private volatile int maxSpares;
@@ -32,10 +31,9 @@ final class SegmentAllocator {
     private long nextFilling; // never reused: a crash may resurrect a deleted file of the same name
 
     SegmentAllocator(
-            LogFiles files, LogSettings settings, LogCounters counters, long nextSegmentId, Collection<Long> spares) {
+            LogFiles files, LogSettings settings,  long nextSegmentId, Collection<Long> spares) {
         this.files = files;
         this.settings = settings;
-        this.counters = counters;
         this.nextSegmentId = nextSegmentId;
         nextFilling = nextSegmentId;
         this.spares = new ArrayDeque<>(spares);
@@ -64,7 +62,6 @@ final class SegmentAllocator {
             files.rename(name, SegmentNames.SPARE.of(segmentId));
             syncDirectory();
             spares.add(segmentId);
-            counters.segmentsRecycled.incrementAndGet();
         } else {
             files.delete(name);
             syncDirectory();
@@ -110,9 +107,7 @@ final class SegmentAllocator {
         String name = SegmentNames.FILLING.of(nextFilling++);
         try {
             fill(name);
-            OpenSegment segment = activate(name, files.open(name));
-            counters.segmentsFilled.incrementAndGet();
-            return segment;
+            return activate(name, files.open(name));
         } catch (IOException e) {
             discard(name, e);
             throw e;

@@ -14,14 +14,12 @@ final class SegmentMaintenance {
 
     private final SegmentCatalog catalog;
     private final SegmentAllocator allocator;
-    private final LogCounters counters;
     private final Runnable segmentReady;
 
     SegmentMaintenance(
-            SegmentCatalog catalog, SegmentAllocator allocator, LogCounters counters, Runnable segmentReady) {
+            SegmentCatalog catalog, SegmentAllocator allocator,  Runnable segmentReady) {
         this.catalog = catalog;
         this.allocator = allocator;
-        this.counters = counters;
         this.segmentReady = segmentReady;
     }
 
@@ -43,7 +41,6 @@ final class SegmentMaintenance {
             }
             return Result.PROGRESSED;
         } catch (IOException e) {
-            counters.preparationFailures.incrementAndGet();
             return old != null && allocator.isEmpty() ? prepareAfterFailedRecycle() : Result.BLOCKED;
         }
     }
@@ -53,7 +50,7 @@ final class SegmentMaintenance {
             allocator.prepare();
             segmentReady.run();
         } catch (IOException e) {
-            counters.preparationFailures.incrementAndGet();
+            // The next step tries again.
         }
         return Result.BLOCKED;
     }

@@ -39,7 +39,6 @@ public final class SharedLog implements AutoCloseable {
     private final LogSettings settings;
     private final LogFiles files;
     private final LogListener listener;
-    private final LogCounters counters;
     private final SegmentCatalog catalog;
     private final PendingRecords pending;
     private final LogWriter writer;
@@ -52,12 +51,11 @@ public final class SharedLog implements AutoCloseable {
         this.settings = settings;
         this.files = files;
         this.listener = listener;
-        counters = start.counters();
         allocator = start.allocator();
         catalog = new SegmentCatalog(start.older(), start.info());
         pending = new PendingRecords(settings, start.info().lastSequence() + 1, writerWakeup::signal);
         writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal);
-        maintenance = new SegmentMaintenance(catalog, allocator, counters, writerWakeup::signal);
+        maintenance = new SegmentMaintenance(catalog, allocator, writerWakeup::signal);
     }
 
     void start() {
@@ -156,12 +154,12 @@ public final class SharedLog implements AutoCloseable {
 
     /** Returns the age of the sync in progress, or 0. */
     public long runningSyncNanos() {
-        long startNanos = counters.syncStartNanos;
+        long startNanos = writer.syncStartNanos;
         return startNanos == 0 ? 0 : System.nanoTime() - startNanos;
     }
 
     public LogStats stats() {
-        return counters.read(pending.pendingBytes());
+        return writer.stats();
     }
 
     /** The usable space of the log's file system, or -1 if unknown. */
@@ -199,6 +197,5 @@ public final class SharedLog implements AutoCloseable {
             OpenSegment segment,
             SegmentInfo info,
             List<SegmentInfo> older,
-            SegmentAllocator allocator,
-            LogCounters counters) {}
+            SegmentAllocator allocator) {}
 }

@@ -69,7 +69,7 @@ class DiskLogTest {
             log.release(sequence - 1);
         }
         log.close();
-        assertThat(log.stats().segmentsRecycled()).isPositive();
+        assertThat(log.segments().getFirst().firstSequence()).isGreaterThan(1);
         assertThat(log.freeBytes()).isPositive();
 
         open(settings, 12).close();

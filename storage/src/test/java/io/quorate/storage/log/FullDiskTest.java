@@ -21,7 +21,6 @@ class FullDiskTest {
         harness.write(LogHarness.record(1, 3_000));
 
         assertThat(harness.durable()).isEqualTo(1);
-        assertThat(harness.log().stats().preparationFailures()).isEqualTo(1);
         assertThat(harness.failures()).isEmpty();
         assertThat(SegmentNames.FILLING.ids(files.names())).isEmpty();
     }
@@ -47,14 +46,14 @@ class FullDiskTest {
         }
         files.limitTo(files.usedBytes());
         long appended = fillUntilStarved();
-        assertThat(harness.log().stats().starved()).isTrue();
+        assertThat(harness.log().writeOnce()).isEqualTo(LogWriter.Step.STARVED);
         assertThat(harness.durable()).isLessThan(appended);
 
         harness.log().release(harness.durable());
         harness.flush();
 
         assertThat(harness.durable()).isEqualTo(appended);
-        assertThat(harness.log().stats().starved()).isFalse();
+        assertThat(harness.log().writeOnce()).isEqualTo(LogWriter.Step.IDLE);
         assertThat(harness.openClean().lastSequence()).isEqualTo(appended);
     }
 

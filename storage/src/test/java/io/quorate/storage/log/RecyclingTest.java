@@ -61,19 +61,17 @@ class RecyclingTest {
     @Test
     void recycledFilesNeverResurrectOldRecords() throws IOException {
         harness.openClean();
-        long recycled = 0;
         for (int round = 0; round < 20; round++) {
             write(round * 10 + 1, 10);
             harness.log().release(harness.durable());
             harness.maintain();
-            recycled += harness.log().stats().segmentsRecycled();
             harness.openClean();
             harness.maintain();
             assertThat(harness.read().lastKey()).isEqualTo(round * 10L + 10);
             harness.read()
                     .forEach((sequence, record) -> assertThat(record).isEqualTo(LogHarness.record(sequence, 3_000)));
         }
-        assertThat(recycled).isGreaterThan(10);
+        assertThat(files.recycled()).isGreaterThan(10);
         assertThat(files.names()).hasSizeLessThan(6);
     }
 
@@ -95,10 +93,10 @@ class RecyclingTest {
         write(1, 60);
         harness.log().release(harness.durable());
         harness.maintain();
-        long filled = harness.log().stats().segmentsFilled();
+        long filled = files.created();
 
         write(61, 45);
-        assertThat(harness.log().stats().segmentsFilled()).isEqualTo(filled);
+        assertThat(files.created()).isEqualTo(filled);
 
         harness.log().release(harness.durable());
         harness.maintain();

@@ -61,7 +61,7 @@ public record WorkerStats(
                     false,
                     0,
                     0,
-                    new LogStats(0, 0, 0, 0, 0, 0, 0, 0, false),
+                    new LogStats(0, 0, 0, 0, 0),
                     TransactionCounts.Totals.NONE,
                     LuceneSearch.Usage.NONE,
                     ReplicaIndexes.Lag.NONE),

@@ -25,6 +25,8 @@ public final class FaultyLogFiles implements LogFiles {
     private long operationsUntilPowerLoss = Long.MAX_VALUE;
     private boolean off;
     private long operations;
+ private long created;
+ private long recycled;
     private long capacityBytes = Long.MAX_VALUE;
     private boolean tellsFreeBytes;
     private boolean syncsFail;
@@ -41,6 +43,12 @@ public final class FaultyLogFiles implements LogFiles {
     public long operations() {
         return operations;
     }
+
+    /** The number of files that were created. */
+    public long created() { return created; }
+
+    /** The number of files that were renamed to spares. */
+    public long recycled() { return recycled; }
 
     public void limitTo(long bytes) {
         capacityBytes = bytes;
@@ -127,14 +135,14 @@ public final class FaultyLogFiles implements LogFiles {
     }
 
     @Override
-    public SegmentFile create(String name) {
+    public SegmentFile create(String name) { created++;
         FaultyFile file = new FaultyFile(name);
         changeNames(byName -> byName.put(name, file));
         return file;
     }
 
     @Override
-    public void rename(String name, String newName) throws IOException {
+    public void rename(String name, String newName) throws IOException { recycled += SegmentNames.SPARE.ids(List.of(newName)).size();
         requirePower();
         if (renamesFail) {
             throw new IOException("injected rename failure");
