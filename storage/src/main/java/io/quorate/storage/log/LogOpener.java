@@ -62,17 +62,17 @@ public final class LogOpener {
     RecoveredLog open(RecordVisitor visitor, Consumer<SharedLog> starter) throws IOException {
         return switch (new LogScan(files, visitor, window).scan()) {
             case ScanResult.Unusable unusable -> unusable.outcome();
-            case ScanResult.New created -> opened(create(created), 1, 0, starter);
+            case ScanResult.New created -> opened(create(created), 1, starter);
             case ScanResult.Intact intact ->
-                opened(resume(intact), intact.segments().getFirst().firstSequence(), intact.tornBytes(), starter);
+                opened(resume(intact), intact.segments().getFirst().firstSequence(),  starter);
         };
     }
 
     private RecoveredLog opened(
-            SharedLog.Start start, long firstSequence, long tornBytes, Consumer<SharedLog> starter) {
+            SharedLog.Start start, long firstSequence,  Consumer<SharedLog> starter) {
         SharedLog log = new SharedLog(start, files, settings, listener);
         starter.accept(log);
-        return new RecoveredLog.Clean(log, firstSequence, start.info().lastSequence(), tornBytes);
+        return new RecoveredLog.Clean(log, firstSequence, start.info().lastSequence());
     }
 
     private SharedLog.Start create(ScanResult.New created) throws IOException {

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 final class LogTail {
     private final long logId;
     private @Nullable BlockHeader proof;
-    private long tornBytes;
 
     LogTail(long logId) {
         this.logId = logId;
@@ -23,9 +22,6 @@ final class LogTail {
      * @param missingNumber the number that follows that of the last valid block
      */
     void examine(SegmentReader segment, long fromOffset, long missingNumber) throws UnreadableException {
-        if (!segment.endsBefore(fromOffset)) {
-            tornBytes += tornBytes(segment, fromOffset);
-        }
         for (long at = fromOffset; !segment.endsBefore(at); at += SegmentFile.ALIGNMENT_BYTES) {
             BlockHeader header = segment.header(at);
             if (header != null && header.logId() == logId && header.durableNumber() >= missingNumber) {
@@ -39,17 +35,5 @@ final class LogTail {
         return proof;
     }
 
-    /** The estimated size of the torn block. */
-    long tornBytes() {
-        return tornBytes;
-    }
 
-    private long tornBytes(SegmentReader segment, long offset) throws UnreadableException {
-        BlockHeader header = segment.header(offset);
-        if (header != null) {
-            return Math.min(header.blockBytes(), segment.sizeBytes() - offset);
-        }
-        boolean isStale = segment.prefix(offset) != null;
-        return isStale || segment.isZeroed(offset) ? 0 : SegmentFile.ALIGNMENT_BYTES;
-    }
 }

@@ -7,9 +7,8 @@ public sealed interface RecoveredLog {
      *
      * @param firstSequence the oldest record replayed, or {@code lastSequence + 1} if there was none
      * @param lastSequence the newest record, or 0 for a new log; the next append gets the following number
-     * @param truncatedBytes the estimated size of a discarded torn block, which was never reported durable
      */
-    record Clean(SharedLog log, long firstSequence, long lastSequence, long truncatedBytes) implements RecoveredLog {}
+    record Clean(SharedLog log, long firstSequence, long lastSequence) implements RecoveredLog {}
 
     /**
      * Durable data is unreadable. Nothing was changed and no log is open. The replayed records must be discarded,

@@ -16,10 +16,9 @@ sealed interface ScanResult {
      * @param superseded segments whose blocks were all copied to later ones
      * @param unused trailing segments without a durable block
      * @param last the last valid block
-     * @param tornBytes torn bytes after that block, to be discarded
      */
     record Intact(
-            List<SegmentInfo> segments, List<Long> superseded, List<Long> unused, BlockLocation last, long tornBytes)
+            List<SegmentInfo> segments, List<Long> superseded, List<Long> unused, BlockLocation last)
             implements ScanResult {}
 
     /** The log cannot be opened. */

@@ -81,7 +81,7 @@ final class SegmentChain {
                     "block " + nextNumber + " is invalid, but block " + proof.number() + " shows that it was durable");
         }
         List<Long> unusedIds = unused.stream().map(Start::segmentId).toList();
-        return new ScanResult.Intact(retained, superseded, unusedIds, last, tail.tornBytes());
+        return new ScanResult.Intact(retained, superseded, unusedIds, last);
     }
 
     private ScanResult.@Nullable Unusable readSegment(Start start, @Nullable Start following) throws IOException {

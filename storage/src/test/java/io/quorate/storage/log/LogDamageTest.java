@@ -44,7 +44,6 @@ class LogDamageTest {
         RecoveredLog.Clean clean = harness.openClean();
 
         assertThat(clean.lastSequence()).isEqualTo(RECORDS - 1);
-        assertThat(clean.truncatedBytes()).isEqualTo(4_096);
     }
 
     @Test

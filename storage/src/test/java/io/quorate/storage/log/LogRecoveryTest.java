@@ -22,7 +22,6 @@ class LogRecoveryTest {
 
         assertThat(clean.firstSequence()).isEqualTo(1);
         assertThat(clean.lastSequence()).isZero();
-        assertThat(clean.truncatedBytes()).isZero();
         assertThat(harness.read()).isEmpty();
         assertThat(harness.log().durableSequence()).isZero();
     }

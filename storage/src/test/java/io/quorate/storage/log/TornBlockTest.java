@@ -51,12 +51,6 @@ class TornBlockTest {
         }
     }
 
-    @Test
-    void theDiscardedSizeIsReported() throws IOException {
-        FaultyLogFiles files = tornLog(Tear.prefix(4_096));
-
-        assertThat(new LogHarness(files).openClean().truncatedBytes()).isEqualTo(BLOCK_BYTES);
-    }
 
     private static void survivesTear(Tear tear, long expectedLast) throws IOException {
         FaultyLogFiles files = tornLog(tear);
@@ -66,7 +60,6 @@ class TornBlockTest {
         assertThat(after.write(LogHarness.record(99, RECORD_BYTES))).isEqualTo(expectedLast + 1);
 
         RecoveredLog.Clean again = after.openClean();
-        assertThat(again.truncatedBytes()).isZero();
         assertThat(again.lastSequence()).isEqualTo(expectedLast + 1);
         assertThat(after.read().get(1L)).isEqualTo(LogHarness.record(1, RECORD_BYTES));
         assertThat(after.read().get(2L)).isEqualTo(LogHarness.record(2, RECORD_BYTES));
