@@ -1,4 +1,6 @@
 package io.quorate.storage.backup;
+import io.quorate.storage.store.ChunkedSnapshotSource;
+import java.util.Optional;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.CollectionType;
@@ -34,18 +36,12 @@ final class PageFile implements PageSource, AutoCloseable {
     /** Replaces the content with these pages, which are in key order. */
     void fill(Iterator<KeyRecord> pages) {
         close();
-        KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
+        ChunkedSnapshotSource chunks = new ChunkedSnapshotSource(pages, 0, () -> {});
         try {
             FileChannel filled = ChangeSorter.temporaryFile(directory);
             file = filled;
-            while (pages.hasNext()) {
-                KeyRecord page = pages.next();
-                while (!packer.add(page.space(), page.key(), page.record(), BLOCK_BYTES)) {
-                    append(filled, packer.finishChunk());
-                }
-            }
-            if (!packer.isEmpty()) {
-                append(filled, packer.finishChunk());
+            for (Optional<Bytes> block = chunks.next(BLOCK_BYTES); block.isPresent(); block = chunks.next(BLOCK_BYTES)) {
+                append(filled, block.get());
             }
         } catch (IOException e) {
             throw unusable(e);

@@ -16,6 +16,7 @@ public final class ChunkedSnapshotSource implements SnapshotSource {
     private final Runnable onClose;
     private final KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
     private @Nullable KeyRecord carriedOver;
+ private boolean closed;
 
     public ChunkedSnapshotSource(Iterator<KeyRecord> pairs, long estimatedBytes, Runnable onClose) {
         this.pairs = pairs;
@@ -30,6 +31,7 @@ public final class ChunkedSnapshotSource implements SnapshotSource {
 
     @Override
     public Optional<Bytes> next(int maxBytes) {
+ if (closed) { throw new IllegalStateException("the snapshot is closed"); }
         KeyRecord pair = carriedOver != null ? carriedOver : nextPair();
         while (pair != null && packer.add(pair.space(), pair.key(), pair.record(), maxBytes)) {
             pair = nextPair();
@@ -45,7 +47,8 @@ public final class ChunkedSnapshotSource implements SnapshotSource {
 
     @Override
     public void close() {
-        onClose.run();
+        closed = true;
+ onClose.run();
     }
 
     private @Nullable KeyRecord nextPair() {

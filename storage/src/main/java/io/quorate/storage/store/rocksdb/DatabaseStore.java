@@ -363,7 +363,7 @@ final class DatabaseStore implements KeyValueStore {
                 ReplicaState now = replicas.state(partition);
                 return now == null || !now.meta().present()
                         ? ChunkedSnapshotSource.empty()
-                        : new RocksSnapshotSource(database, partition, now.keyGeneration());
+                        : records(partition, now.keyGeneration()).openSnapshot();
             }
         }
     }

@@ -1,4 +1,8 @@
 package io.quorate.storage.store.rocksdb;
+import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
+import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.core.port.SnapshotSource;
+import java.util.stream.Stream;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -34,6 +38,7 @@ record RocksRecords(
     private static final long MAX_CHUNK_BYTES = 1 << 20;
     private static final int BUFFER_BYTES = 2_048;
     private static final int KEYS_PER_STEP = 512;
+    private static final int MAX_SNAPSHOT_RECORDS = 4_096;
 
     /** A scan of up to this many keys caches its blocks, because the next page begins in one of them. */
     private static final int MAX_CACHED_KEYS = 128;
@@ -94,6 +99,28 @@ record RocksRecords(
         }
     }
 
+    /** Takes a snapshot of all records. Requires the partition lock; the result acquires its own permits. */
+    SnapshotSource openSnapshot() {
+        Snapshot taken = database.acquireSnapshot();
+        Stream<KeyRecord> all = Stream.of(Space.values())
+                .map(new RocksRecords(database, partition, keyGeneration, taken)::stream)
+                .reduce(Stream.empty(), Stream::concat);
+        long bytes = Stream.of(Space.values()).mapToLong(this::sizeBytes).sum();
+        return new ChunkedSnapshotSource(all.iterator(), bytes, () -> database.releaseSnapshot(taken));
+    }
+
+    /** Reads lazily. Each chunk uses a new iterator, because a long-lived one would pin memtables for a whole transfer. */
+    private Stream<KeyRecord> stream(Space space) {
+        RecordChunk start = new RecordChunk(List.of(), Optional.of(Bytes.EMPTY), 0);
+        return Stream.iterate(start, chunk -> !chunk.equals(RecordChunk.END), chunk -> {
+                    try (var _ = database.enter()) {
+                        return chunk.next().map(from -> scan(space, Bytes.EMPTY, from, MAX_SNAPSHOT_RECORDS, Integer.MAX_VALUE)).orElse(RecordChunk.END);
+                    }
+                })
+                .flatMap(chunk -> chunk.records().stream())
+                .map(each -> new KeyRecord(space, each.key(), each.record()));
+    }
+
     /** Implements {@link io.quorate.core.port.KeyValueStore#recordsFrom}. */
     List<KeyedRecord> from(Space space, Bytes from, int limit) {
         return scan(space, Bytes.EMPTY, from, limit, Integer.MAX_VALUE).records();
@@ -113,7 +140,7 @@ record RocksRecords(
         long bytes = 0;
         boolean fillsCache = space == Space.KEYS && limit <= MAX_CACHED_KEYS;
         try (RocksCursor cursor =
-                new RocksCursor(database, RocksFamily.DATA, first, end, snapshot, maxTombstones, fillsCache)) {
+                new RocksCursor(database, RocksFamily.of(space), first, end, snapshot, maxTombstones, fillsCache)) {
             for (; cursor.valid(); cursor.next()) {
                 Bytes dataKey = cursor.key(buffer);
                 Bytes key = dataKey.slice(DataKeys.PREFIX_BYTES, dataKey.length());
