@@ -1,4 +1,6 @@
 package io.quorate.storage.store.rocksdb;
+import java.util.function.Supplier;
+import java.util.function.Function;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -11,7 +13,6 @@ import io.quorate.core.message.KeyCounts;
 import io.quorate.core.pacing.Pressure;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
-import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.port.RecordChunk;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSink;
@@ -48,12 +49,13 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
 /**
- * Stores replicas in one RocksDB database; see {@link RocksStore} for the design.
+ * Stores replicas in one RocksDB database, for a {@link RocksStore}. That class explains the design, and {@link
+ * io.quorate.core.port.KeyValueStore} specifies the methods of the same names.
  *
  * <p>Thread-safe. Calls block in native code, so they should run on platform threads. After {@link #close}, every call
  * throws {@link IllegalStateException}.
  */
-final class DatabaseStore implements KeyValueStore {
+final class DatabaseStore implements AutoCloseable {
 
     private static final int MAX_READ_ATTEMPTS = 16;
     private static final int MAX_SINGLY_DELETED_PAGES = 1_024;
@@ -64,11 +66,12 @@ final class DatabaseStore implements KeyValueStore {
      */
     private static final int SNAPSHOT_FILES = 8;
 
-    private final RocksDatabase database;
+    final RocksDatabase database;
+    final RocksCounts counts;
+    final RocksReclaimer reclaimer;
+
     private final RocksReplicas replicas;
     private final RocksExpiries expiries;
-    private final RocksCounts counts;
-    private final RocksReclaimer reclaimer;
     private final AtomicBoolean stagedSinceSync = new AtomicBoolean();
 
     /** Takes a partition whose replica begins to cache whole records. It must not block. */
@@ -83,15 +86,13 @@ final class DatabaseStore implements KeyValueStore {
         this.reclaimer = new RocksReclaimer(database, replicas, expiries, shrinkage);
     }
 
+
     /**
      * Opens or creates the store and removes incomplete snapshots. Fails if the store is already open, has a newer
      * format, or is corrupt.
+     *
+     * @param corrupted whether files are known to be corrupt; opens leniently, so that the others can be read
      */
-    static DatabaseStore open(Path directory, RocksMemory memory) throws StoreOpenException {
-        return open(directory, memory, false);
-    }
-
-    /** @param corrupted whether files are known to be corrupt; opens leniently, so that the others can be read */
     static DatabaseStore open(Path directory, RocksMemory memory, boolean corrupted) throws StoreOpenException {
         RocksDatabase database = RocksDatabase.open(directory, memory, corrupted);
         try (var _ = database.enter()) {
@@ -106,8 +107,7 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    @Override
-    public Map<Integer, ReplicaMeta> replicas() {
+    Map<Integer, ReplicaMeta> replicas() {
         try (var _ = database.enter()) {
             Map<Integer, ReplicaMeta> metas = new TreeMap<>();
             replicas.all().forEach((partition, state) -> metas.put(partition, state.meta()));
@@ -115,8 +115,7 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    @Override
-    public void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> unpaced) {
+    void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> unpaced) {
         GenerationRule.checkBatch(meta, unpaced.size());
         List<StoredChange> changes = database.pacer.paced(unpaced);
         try (var _ = database.enter();
@@ -219,8 +218,7 @@ final class DatabaseStore implements KeyValueStore {
         return new KeyRanges(bounds);
     }
 
-    @Override
-    public void sync() {
+    void sync() {
         try (var _ = database.enter()) {
             database.deferCompaction(stagedSinceSync.getAndSet(false) ? SNAPSHOT_FILES : 0);
             counts.catchUp();
@@ -229,13 +227,11 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    @Override
-    public Optional<Record> read(int partition, Space space, Bytes key) {
+    Optional<Record> read(int partition, Space space, Bytes key) {
         return decoded(partition, space, key, value(partition, space, key, database::value));
     }
 
-    @Override
-    public Optional<Stored> readCached(int partition, Space space, Bytes key) {
+    Optional<Stored> readCached(int partition, Space space, Bytes key) {
         byte[] encoded = value(partition, space, key, database::cachedValue);
         return CachedReplica.isUnknown(encoded)
                 ? Optional.empty()
@@ -265,40 +261,30 @@ final class DatabaseStore implements KeyValueStore {
         return Optional.ofNullable(encoded).map(bytes -> database.decoded(partition, new SpaceKey(space, key), bytes));
     }
 
-    @Override
-    public List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit) {
-        return recordsFrom(partition, Space.PAGES, from, limit);
-    }
 
-    @Override
-    public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
-        return recordsFrom(partition, Space.KEYS, from, limit);
-    }
 
-    private List<KeyedRecord> recordsFrom(int partition, Space space, Bytes from, int limit) {
+    List<KeyedRecord> recordsFrom(int partition, Space space, Bytes from, int limit) {
         List<KeyedRecord> records = readCurrent(
                 partition, keyGeneration -> records(partition, keyGeneration).from(space, from, limit));
         return records == null ? List.of() : records;
     }
 
-    @Override
-    public RecordChunk scan(int partition, Bytes prefix, Bytes from, int limit) {
+    RecordChunk scan(int partition, Bytes prefix, Bytes from, int limit) {
         RecordChunk chunk = readCurrent(
                 partition, keyGeneration -> records(partition, keyGeneration).scan(Space.KEYS, prefix, from, limit));
         return chunk == null ? RecordChunk.END : chunk;
     }
 
     Prewarmer.Step prewarm(int partition, Space space, Bytes from) {
-        return database.pacer.prewarm(() -> prewarmStep(partition, space, from));
+        return database.pacer.prewarm(() -> locked(partition, now -> records(partition, now.keyGeneration()).prewarm(space, from), () -> new Prewarmer.Step(0, 0, Optional.empty())));
     }
 
-    private Prewarmer.Step prewarmStep(int partition, Space space, Bytes from) {
+    /** Reads the current state of a replica under the partition lock. */
+    private <T> T locked(int partition, Function<ReplicaState, T> reading, Supplier<T> ifAbsent) {
         try (var _ = database.enter()) {
             synchronized (replicas.lock(partition)) {
                 ReplicaState now = replicas.state(partition);
-                return now == null || !now.meta().present()
-                        ? new Prewarmer.Step(0, 0, Optional.empty())
-                        : records(partition, now.keyGeneration()).prewarm(space, from);
+                return now == null || !now.meta().present() ? ifAbsent.get() : reading.apply(now);
             }
         }
     }
@@ -307,32 +293,18 @@ final class DatabaseStore implements KeyValueStore {
         return new RocksRecords(database, partition, keyGeneration, null);
     }
 
-    @Override
-    public Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
-        try (var _ = database.enter()) {
-            synchronized (replicas.lock(partition)) {
-                ReplicaState now = replicas.state(partition);
-                return now == null || !now.meta().present()
-                        ? new Expiries(List.of(), Record.NEVER)
-                        : expiries.find(now, fromMillis, logTimeMillis, limit);
-            }
-        }
+    Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
+        return locked(partition, now -> expiries.find(now, fromMillis, logTimeMillis, limit), () -> new Expiries(List.of(), Record.NEVER));
     }
 
-    @Override
-    public Optional<List<KeyCounts>> counts(int partition, KeyRanges cleared, Stream<StoredChange> changes) {
+    Optional<List<KeyCounts>> counts(int partition, KeyRanges cleared, Stream<StoredChange> changes) {
         try (var _ = database.enter()) {
             return database.pacer.withoutPauses(() -> counts.after(partition, cleared, changes));
         }
     }
 
-    @Override
-    public boolean isCounting(int partition) {
-        return counts.isCounting(partition);
-    }
 
-    @Override
-    public long digest(int partition) {
+    long digest(int partition) {
         Long digest = readCurrent(partition, keyGeneration -> digest(partition, keyGeneration));
         return digest == null ? new ContentDigest().value() : digest;
     }
@@ -356,44 +328,23 @@ final class DatabaseStore implements KeyValueStore {
         return digest.value();
     }
 
-    @Override
-    public SnapshotSource openSnapshot(int partition) {
-        try (var _ = database.enter()) {
-            synchronized (replicas.lock(partition)) {
-                ReplicaState now = replicas.state(partition);
-                return now == null || !now.meta().present()
-                        ? ChunkedSnapshotSource.empty()
-                        : records(partition, now.keyGeneration()).openSnapshot();
-            }
-        }
+    SnapshotSource openSnapshot(int partition) {
+        return locked(partition, now -> records(partition, now.keyGeneration()).openSnapshot(), ChunkedSnapshotSource::empty);
     }
 
-    @Override
-    public StoreView openView(int partition) {
-        try (var _ = database.enter()) {
-            synchronized (replicas.lock(partition)) {
-                ReplicaState now = replicas.state(partition);
-                if (now == null || !now.meta().present()) {
-                    // A fresh key generation has no records.
-                    return new RocksView(
-                            database, partition, replicas.freshKeyGeneration(), (_, _) -> null, Optional.empty());
-                }
-                return new RocksView(
-                        database,
-                        partition,
-                        now.keyGeneration(),
-                        cached(now)
-                                .asOfNow(() ->
-                                        replicas.state(partition) instanceof ReplicaState(var meta, int keyGeneration)
+    StoreView openView(int partition) {
+        // A fresh key generation has no records.
+        return locked(partition, now -> view(partition, now), () -> new RocksView(database, partition, replicas.freshKeyGeneration(), (_, _) -> null, Optional.empty()));
+    }
+
+    private StoreView view(int partition, ReplicaState now) {
+        CachedReplica.Reader cached = cached(now).asOfNow(() -> replicas.state(partition) instanceof ReplicaState(var meta, int keyGeneration)
                                                 && meta.present()
-                                                && keyGeneration == now.keyGeneration()),
-                        counts.after(partition, KeyRanges.NONE, Stream.empty()));
-            }
-        }
+                                                && keyGeneration == now.keyGeneration());
+        return new RocksView(database, partition, now.keyGeneration(), cached, counts.after(partition, KeyRanges.NONE, Stream.empty()));
     }
 
-    @Override
-    public SnapshotSink stageSnapshot(int partition) {
+    SnapshotSink stageSnapshot(int partition) {
         try (var _ = database.enter()) {
             stagedSinceSync.set(true);
             database.deferCompaction(SNAPSHOT_FILES);
@@ -407,46 +358,13 @@ final class DatabaseStore implements KeyValueStore {
         return state == null ? -1 : state.meta().generation();
     }
 
-    @Override
-    public void featureLevel(int level) {
-        if (level >= FeatureLevel.V0_7) {
-            counts.enableCompactSizes();
-        }
-    }
 
-    @Override
-    public void diskSpace(long freeBytes, boolean reclaims) {
-        reclaimer.diskSpace(freeBytes, reclaims);
-        database.compactor.resume();
-    }
 
-    @Override
-    public void compact() {
-        reclaimer.compact();
-    }
 
-    @Override
-    public boolean isCompacting() {
-        return reclaimer.isCompacting();
-    }
 
-    @Override
-    public int compactionBacklog() {
-        return database.compactionBacklog();
-    }
 
-    @Override
-    public void pace(Pressure pressure) {
-        database.pacer.pace(pressure);
-    }
 
-    MaintenanceThread maintenance() {
-        return database.maintenance;
-    }
 
-    boolean isCorrupted() {
-        return database.isCorrupted();
-    }
 
     /** Stops compactions and marks the format as migrating, so that releases without migration reject the store. */
     void startMigration() {
@@ -469,12 +387,6 @@ final class DatabaseStore implements KeyValueStore {
         }
     }
 
-    /** Sums a RocksDB property over all column families. */
-    long property(String property) {
-        try (var _ = database.enter()) {
-            return database.aggregatedProperty(property);
-        }
-    }
 
     @Override
     public void close() {

@@ -1,4 +1,5 @@
 package io.quorate.storage.store.rocksdb;
+import io.quorate.core.cluster.FeatureLevel;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -151,7 +152,7 @@ public final class RocksStore implements KeyValueStore {
 
     /** Returns the database for incoming snapshots, and starts a migration if the first one is corrupt. */
     private DatabaseStore target() {
-        if (second == null && first.isCorrupted()) {
+        if (second == null && first.database.isCorrupted()) {
             try {
                 startMigration();
             } catch (StoreOpenException e) {
@@ -164,7 +165,7 @@ public final class RocksStore implements KeyValueStore {
 
     private void startMigration() throws StoreOpenException {
         LOG.warn("Found corrupt files in {}; migrating its replicas to {}", directory, nextDirectory);
-        second = DatabaseStore.open(nextDirectory, memory);
+        second = DatabaseStore.open(nextDirectory, memory, false);
         first.startMigration();
     }
 
@@ -189,7 +190,7 @@ public final class RocksStore implements KeyValueStore {
     /** Copies one replica; returns false if there is not enough disk space. */
     private boolean migrate(ReplicaMeta meta, DatabaseStore next) {
         if (!meta.present()) {
-            next.write(meta, List.of());
+            next.write(meta, KeyRanges.NONE, List.of());
             return true;
         }
         SnapshotSink sink = next.stageSnapshot(meta.partition());
@@ -222,7 +223,7 @@ public final class RocksStore implements KeyValueStore {
             DurableFiles.move(directory, replaced);
             DurableFiles.move(nextDirectory, directory);
             Directories.sync(directory.resolveSibling("."));
-            first = DatabaseStore.open(directory, memory);
+            first = DatabaseStore.open(directory, memory, false);
             second = null;
             unreadable.clear();
             DurableFiles.deleteTree(replaced);
@@ -268,32 +269,32 @@ public final class RocksStore implements KeyValueStore {
 
     @Override
     public void featureLevel(int level) {
-        stores().forEach(store -> store.featureLevel(level));
+        if (level >= FeatureLevel.V0_7) { stores().forEach(store -> store.counts.enableCompactSizes()); }
     }
 
     @Override
     public void diskSpace(long freeBytes, boolean reclaims) {
-        stores().forEach(store -> store.diskSpace(freeBytes, reclaims));
+        stores().forEach(store -> store.reclaimer.diskSpace(freeBytes, reclaims));
     }
 
     @Override
     public void compact() {
-        stores().forEach(DatabaseStore::compact);
+        stores().forEach(store -> store.reclaimer.compact());
     }
 
     @Override
     public boolean isCompacting() {
-        return stores().anyMatch(DatabaseStore::isCompacting);
+        return stores().anyMatch(store -> store.reclaimer.isCompacting());
     }
 
     @Override
     public int compactionBacklog() {
-        return stores().mapToInt(DatabaseStore::compactionBacklog).max().orElse(0);
+        return stores().mapToInt(store -> store.database.compactionBacklog()).max().orElse(0);
     }
 
     @Override
     public void pace(Pressure pressure) {
-        stores().forEach(store -> store.pace(pressure));
+        stores().forEach(store -> store.database.pacer.pace(pressure));
     }
 
     @Override
@@ -318,12 +319,12 @@ public final class RocksStore implements KeyValueStore {
 
     @Override
     public List<KeyedRecord> pagesFrom(int partition, Bytes from, int limit) {
-        return readFrom(partition, store -> store.pagesFrom(partition, from, limit));
+        return readFrom(partition, store -> store.recordsFrom(partition, Space.PAGES, from, limit));
     }
 
     @Override
     public List<KeyedRecord> recordsFrom(int partition, Bytes from, int limit) {
-        return readFrom(partition, store -> store.recordsFrom(partition, from, limit));
+        return readFrom(partition, store -> store.recordsFrom(partition, Space.KEYS, from, limit));
     }
 
     @Override
@@ -338,7 +339,7 @@ public final class RocksStore implements KeyValueStore {
 
     @Override
     public boolean isCounting(int partition) {
-        return stores().anyMatch(store -> store.isCounting(partition));
+        return stores().anyMatch(store -> store.counts.isCounting(partition));
     }
 
     @Override
@@ -380,7 +381,7 @@ public final class RocksStore implements KeyValueStore {
         Optional.ofNullable(prewarmer).ifPresent(Thread::interrupt);
         swapLock.writeLock().lock();
         try {
-            if (first.isCorrupted()) {
+            if (first.database.isCorrupted()) {
                 Directories.create(nextDirectory);
             }
         } catch (IOException e) {

@@ -26,7 +26,7 @@ class AbsentKeysTest {
     void frequentLookupsOfAbsentKeysStopReachingRocksDbAndHideNoKey(@TempDir Path directory) throws Exception {
         try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
                 RocksDB counters = RocksDB.open(directory.resolve("other").toString())) {
-            try (DatabaseStore store = DatabaseStore.open(directory.resolve("store"), memory)) {
+            try (RocksStore store = RocksStore.open(directory.resolve("store"), memory)) {
                 store.write(
                         meta(0, 0, keys),
                         IntStream.rangeClosed(1, keys)
@@ -36,7 +36,7 @@ class AbsentKeysTest {
             }
             // RocksDB's counters belong to the thread, not to a database.
             counters.setPerfLevel(PerfLevel.ENABLE_COUNT);
-            try (DatabaseStore store = DatabaseStore.open(directory.resolve("store"), memory)) {
+            try (RocksStore store = RocksStore.open(directory.resolve("store"), memory)) {
                 assertThat(lookupsAfterAWrite(store, counters)).isGreaterThanOrEqualTo(LOOKUPS);
 
                 Rocks.await(() -> lookupsAfterAWrite(store, counters) < LOOKUPS / 100);
@@ -51,7 +51,7 @@ class AbsentKeysTest {
     @Test
     void theFlushesOfNewKeysSufficeForAFilter(@TempDir Path directory) throws Exception {
         try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
-                DatabaseStore store = DatabaseStore.open(directory, memory)) {
+                RocksStore store = RocksStore.open(directory, memory)) {
             store.write(
                     meta(0, 0, keys),
                     IntStream.rangeClosed(1, keys)
@@ -69,7 +69,7 @@ class AbsentKeysTest {
     }
 
     /** Adds a key, looks up absent ones, and returns how many of them RocksDB has searched for. */
-    private long lookupsAfterAWrite(DatabaseStore store, RocksDB counters) {
+    private long lookupsAfterAWrite(RocksStore store, RocksDB counters) {
         keys++;
         store.write(meta(0, 0, keys), List.of(put("k" + keys, record(1, "v"))));
         counters.getPerfContext().reset();

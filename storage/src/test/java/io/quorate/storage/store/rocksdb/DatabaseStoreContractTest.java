@@ -26,13 +26,13 @@ class DatabaseStoreContractTest extends KeyValueStoreContract {
 
     @Override
     protected KeyValueStore open(Path directory) throws Exception {
-        return DatabaseStore.open(directory, memory);
+        return RocksStore.open(directory, memory);
     }
 
     @Override
     protected KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) throws Exception {
-        Rocks.copyQuiet(Stream.of((DatabaseStore) crashed), directory, copy);
+        Rocks.copyQuiet((RocksStore) crashed, directory, copy);
         crashed.close();
-        return DatabaseStore.open(copy, memory);
+        return RocksStore.open(copy, memory);
     }
 }

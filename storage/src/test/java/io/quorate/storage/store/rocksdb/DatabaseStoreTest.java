@@ -64,7 +64,7 @@ class DatabaseStoreTest {
     Path directory;
 
     private RocksMemory memory;
-    private DatabaseStore store;
+    private RocksStore store;
 
     @BeforeEach
     void open() throws Exception {
@@ -73,7 +73,7 @@ class DatabaseStoreTest {
 
     private void open(RocksSettings settings) throws Exception {
         memory = RocksMemory.allocate(settings);
-        store = DatabaseStore.open(directory.resolve("store"), memory);
+        store = RocksStore.open(directory.resolve("store"), memory);
     }
 
     @AfterEach
@@ -88,12 +88,12 @@ class DatabaseStoreTest {
             store.write(meta(5, 0, batch), inTables("k" + batch, batch, 50));
             store.sync();
         }
-        assertThat(store.property("rocksdb.total-sst-files-size")).isGreaterThan(400_000);
+        assertThat(Rocks.property(store, "rocksdb.total-sst-files-size")).isGreaterThan(400_000);
 
         store.write(meta(5, 0, 5), KeyRanges.ALL, List.of(put("new", record(5, "stays"))));
         store.sync();
 
-        Rocks.await(() -> store.property("rocksdb.total-sst-files-size") < 100_000);
+        Rocks.await(() -> Rocks.property(store, "rocksdb.total-sst-files-size") < 100_000);
         assertThat(content(store, 5)).isEqualTo(Map.of(key("new"), record(5, "stays")));
     }
 
@@ -148,10 +148,10 @@ class DatabaseStoreTest {
     @Test
     void aPartlyDeletedFileIsRemovedAtStartup() throws Exception {
         Path copy = directory.resolve("copy");
-        Rocks.copyQuiet(Stream.of(store), directory.resolve("store"), copy);
+        Rocks.copyQuiet(store, directory.resolve("store"), copy);
         Path trash = Files.write(copy.resolve("000099.sst.trash"), new byte[100]);
 
-        try (var _ = DatabaseStore.open(copy, memory)) {
+        try (var _ = RocksStore.open(copy, memory)) {
             Rocks.await(() -> !Files.exists(trash));
         }
     }
@@ -182,12 +182,12 @@ class DatabaseStoreTest {
         Bytes id = StoreSamples.pagesId("", 1);
         store.write(meta(5, 0, 1), StoreSamples.pages(id, 5_000));
         store.sync();
-        assertThat(store.property("rocksdb.total-sst-files-size")).isGreaterThan(400_000);
+        assertThat(Rocks.property(store, "rocksdb.total-sst-files-size")).isGreaterThan(400_000);
 
         store.write(meta(5, 0, 2), List.of(StoreSamples.deletePage(id)));
         store.sync();
 
-        Rocks.await(() -> store.property("rocksdb.total-sst-files-size") < 100_000);
+        Rocks.await(() -> Rocks.property(store, "rocksdb.total-sst-files-size") < 100_000);
     }
 
     @Test
@@ -198,11 +198,11 @@ class DatabaseStoreTest {
         }
         store.sync();
         Rocks.awaitQuiet(store);
-        assertThat(store.property("rocksdb.live-sst-files-size")).isGreaterThan(1_200_000);
+        assertThat(Rocks.property(store, "rocksdb.live-sst-files-size")).isGreaterThan(1_200_000);
 
         store.sync();
         Rocks.awaitQuiet(store);
-        assertThat(store.property("rocksdb.live-sst-files-size")).isLessThan(200_000);
+        assertThat(Rocks.property(store, "rocksdb.live-sst-files-size")).isLessThan(200_000);
     }
 
     /** Returns random values of 8,000 bytes, which are too small for blob files. */
@@ -220,8 +220,8 @@ class DatabaseStoreTest {
 
     /** Counts the keys in all record column families, owned or not, after a crash and restart. */
     private int keysOnDisk(String copy) throws Exception {
-        Rocks.copyQuiet(Stream.of(store), directory.resolve("store"), directory.resolve(copy));
-        DatabaseStore.open(directory.resolve(copy), memory).close();
+        Rocks.copyQuiet(store, directory.resolve("store"), directory.resolve(copy));
+        RocksStore.open(directory.resolve(copy), memory).close();
         int count = 0;
         RocksDatabase database = RocksDatabase.open(directory.resolve(copy), memory, false);
         try (var _ = database.enter()) {
@@ -273,9 +273,9 @@ class DatabaseStoreTest {
         }
         install(store, meta(5, 1, 9), before);
         store.write(meta(5, 2, 1), List.of(put("new", record(1, "begun"))));
-        Rocks.copyQuiet(Stream.of(store), directory.resolve("store"), directory.resolve("copy"));
+        Rocks.copyQuiet(store, directory.resolve("store"), directory.resolve("copy"));
 
-        try (DatabaseStore crashed = DatabaseStore.open(directory.resolve("copy"), memory)) {
+        try (RocksStore crashed = RocksStore.open(directory.resolve("copy"), memory)) {
             assertThat(crashed.replicas()).isEqualTo(Map.of(5, meta(5, 1, 9)));
             assertThat(content(crashed, 5)).isEqualTo(before);
         }
@@ -339,7 +339,7 @@ class DatabaseStoreTest {
             batch.write();
         }
         database.close();
-        store = DatabaseStore.open(directory.resolve("store"), memory);
+        store = RocksStore.open(directory.resolve("store"), memory);
 
         assertThat(store.read(5, Space.KEYS, key("b"))).contains(record(2, "two"));
         assertCorrupted(5, () -> store.read(5, Space.KEYS, key("a")));
@@ -358,7 +358,7 @@ class DatabaseStoreTest {
     @Test
     void aSecondStoreOnTheDirectoryIsRejected() {
         assertThatExceptionOfType(StoreOpenException.class)
-                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory, false))
                 .withMessageContaining("already open in this or another process");
     }
 
@@ -374,7 +374,7 @@ class DatabaseStoreTest {
         database.close();
 
         assertThatExceptionOfType(StoreOpenException.class)
-                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory, false))
                 .withMessageContaining("has format 3, but this release reads up to format 2");
     }
 
@@ -386,7 +386,7 @@ class DatabaseStoreTest {
                     .close();
         }
         assertThatExceptionOfType(StoreOpenException.class)
-                .isThrownBy(() -> DatabaseStore.open(directory.resolve("newer"), memory))
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("newer"), memory, false))
                 .withMessageContaining("has the unknown column family versions, but this release reads up to format 2");
     }
 
@@ -397,7 +397,7 @@ class DatabaseStoreTest {
             db.put(new byte[] {1}, new byte[] {2});
         }
         assertThatExceptionOfType(StoreOpenException.class)
-                .isThrownBy(() -> DatabaseStore.open(directory.resolve("other"), memory))
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("other"), memory, false))
                 .withMessageContaining("was not created by Quorate");
     }
 
@@ -413,7 +413,7 @@ class DatabaseStoreTest {
         database.close();
 
         assertThatExceptionOfType(StoreOpenException.class)
-                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory, false))
                 .withMessageContaining("corrupt: invalid replica meta record");
     }
 
@@ -429,13 +429,13 @@ class DatabaseStoreTest {
         }
 
         assertThatExceptionOfType(StoreOpenException.class)
-                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory))
+                .isThrownBy(() -> DatabaseStore.open(directory.resolve("store"), memory, false))
                 .withMessageContaining("corrupt: RocksDB cannot read its files");
     }
 
     @Test
     void severalStoresShareTheMemory() throws Exception {
-        try (DatabaseStore second = DatabaseStore.open(directory.resolve("second"), memory)) {
+        try (RocksStore second = RocksStore.open(directory.resolve("second"), memory)) {
             store.write(meta(5, 0, 1), List.of(put("a", record(1, "one"))));
             second.write(meta(5, 0, 1), List.of(put("a", record(1, "other"))));
             second.sync();

@@ -79,7 +79,7 @@ class OldRocksDirectoryTest {
         Map<Bytes, Record> content = Map.of(key("a"), record(1, "a"), key("b"), record(1, "b"));
         try (RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT)) {
             make();
-            try (DatabaseStore store = DatabaseStore.open(directory, memory)) {
+            try (RocksStore store = RocksStore.open(directory, memory)) {
                 assertThat(store.replicas()).isEqualTo(Map.of(5, meta(3, 1_000, 0)));
                 assertThat(content(store, 5)).isEqualTo(content);
                 assertThat(store.digest(5)).isEqualTo(StoreSamples.digest(StoreSamples.ofClients(content)));
@@ -89,7 +89,7 @@ class OldRocksDirectoryTest {
                         List.of(put("a", expiring(2, "new", 100)), remember("i", expiring(2, "done", 50))));
                 store.sync();
             }
-            try (DatabaseStore store = DatabaseStore.open(directory, memory)) {
+            try (RocksStore store = RocksStore.open(directory, memory)) {
                 assertThat(store.replicas()).isEqualTo(Map.of(5, meta(3, 1_001, 1)));
                 assertThat(store.read(5, Space.KEYS, key("b"))).contains(record(1, "b"));
                 assertThat(store.read(5, Space.SYSTEM, key("i"))).contains(expiring(2, "done", 50));

@@ -34,15 +34,27 @@ public final class Rocks {
     private Rocks() {}
 
     /** Waits until no flush or compaction is running. */
-    static void awaitQuiet(DatabaseStore store) {
-        await(() -> JOBS.stream().mapToLong(store::property).sum() == 0);
+    static void awaitQuiet(RocksStore store) {
+        await(() -> JOBS.stream().mapToLong(job -> property(store, job)).sum() == 0);
+    }
+
+    /** Sums a RocksDB property over all databases and column families. */
+    static long property(RocksStore store, String property) {
+        return store.stores().mapToLong(each -> {
+            try (var _ = each.database.enter()) {
+                return each.database.aggregatedProperty(property);
+            }
+        }).sum();
+    }
+
+    static MaintenanceThread maintenance(RocksStore store) {
+        return store.stores().findFirst().orElseThrow().database.maintenance;
     }
 
     /** Copies what a crash would leave, and so retries if a background task has changed any file meanwhile. */
-    static void copyQuiet(Stream<DatabaseStore> stores, Path directory, Path copy) throws IOException {
-        List<DatabaseStore> all = stores.toList();
+    static void copyQuiet(RocksStore store, Path directory, Path copy) throws IOException {
         for (int attempt = 1; ; attempt++) {
-            all.forEach(Rocks::awaitQuiet);
+            awaitQuiet(store);
             try {
                 Map<Path, Long> before = sizes(directory);
                 StoreSamples.copy(directory, copy);

@@ -85,7 +85,7 @@ class RocksBlobsTest {
         for (int first = 0; first < FLUSHES; first++) {
             write(partition, IntStream.iterate(first, key -> key < keys, key -> key + FLUSHES), VALUE_BYTES);
         }
-        store.stores().forEach(Rocks::awaitQuiet);
+        Rocks.awaitQuiet(store);
     }
 
     private Map<Bytes, Record> expected(int partition) {
@@ -110,7 +110,7 @@ class RocksBlobsTest {
         for (int flush = 0; flush < FLUSHES; flush++) {
             write(0, IntStream.of(1), 100);
         }
-        store.stores().forEach(Rocks::awaitQuiet);
+        Rocks.awaitQuiet(store);
 
         assertThat(Rocks.blobFiles(directory)).hasSize(FLUSHES).isEqualTo(files);
         assertIntact(0);
@@ -129,7 +129,7 @@ class RocksBlobsTest {
         }
 
         Rocks.await(() -> storedValues() < 200);
-        store.stores().forEach(Rocks::awaitQuiet);
+        Rocks.awaitQuiet(store);
         assertIntact(0);
         assertIntact(1);
     }
@@ -155,7 +155,7 @@ class RocksBlobsTest {
         write(0, IntStream.range(0, 9_000), 100);
         fill(0, 8);
         fill(0, 40);
-        Rocks.await(() -> store.stores().allMatch(each -> each.property("rocksdb.live-sst-files-size") < 1_000_000));
+        Rocks.await(() -> Rocks.property(store, "rocksdb.live-sst-files-size") < 1_000_000);
         store.close();
         store = RocksStore.open(directory, memory);
 
@@ -212,7 +212,7 @@ class RocksBlobsTest {
         install(store, meta(1, 1, 20), expected(1));
         Rocks.await(() -> !store.maintain());
 
-        assertThat(store.stores()).singleElement().returns(false, DatabaseStore::isCorrupted);
+        assertThat(store.stores()).singleElement().returns(false, each -> each.database.isCorrupted());
         assertIntact(0);
         assertIntact(1);
     }

@@ -61,7 +61,7 @@ class RocksCountsTest {
     Path directory;
 
     private RocksMemory memory;
-    private DatabaseStore store;
+    private RocksStore store;
     private Path current;
     private int generation = 1;
     private long index;
@@ -71,7 +71,7 @@ class RocksCountsTest {
     void open() throws Exception {
         memory = RocksMemory.allocate(RocksSettings.DEFAULT);
         current = directory.resolve("store");
-        store = DatabaseStore.open(current, memory);
+        store = RocksStore.open(current, memory);
     }
 
     @AfterEach
@@ -82,13 +82,13 @@ class RocksCountsTest {
 
     private void reopen() throws Exception {
         store.close();
-        store = DatabaseStore.open(current, memory);
+        store = RocksStore.open(current, memory);
     }
 
     private void crash() throws Exception {
 
         Path copy = directory.resolve("crash-" + ++index);
-        Rocks.copyQuiet(Stream.of(store), current, copy);
+        Rocks.copyQuiet(store, current, copy);
         current = copy;
         reopen();
     }
@@ -263,7 +263,7 @@ class RocksCountsTest {
             batch.write();
         }
         database.close();
-        store = DatabaseStore.open(current, memory);
+        store = RocksStore.open(current, memory);
 
         assertThat(counts()).isEmpty();
         write(KeyRanges.NONE, List.of(delete("k0000"), delete("k2999"), put("l", record(1, "v"))));

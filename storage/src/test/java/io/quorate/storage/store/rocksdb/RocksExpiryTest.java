@@ -41,12 +41,12 @@ class RocksExpiryTest {
     Path directory;
 
     private RocksMemory memory;
-    private DatabaseStore store;
+    private RocksStore store;
 
     @BeforeEach
     void open() throws Exception {
         memory = RocksMemory.allocate(RocksSettings.DEFAULT);
-        store = DatabaseStore.open(directory.resolve("store"), memory);
+        store = RocksStore.open(directory.resolve("store"), memory);
     }
 
     @AfterEach
@@ -76,7 +76,7 @@ class RocksExpiryTest {
             }
         }
         database.close();
-        store = DatabaseStore.open(directory.resolve("store"), memory);
+        store = RocksStore.open(directory.resolve("store"), memory);
         return count;
     }
 
@@ -163,7 +163,7 @@ class RocksExpiryTest {
             batch.write();
         }
         database.close();
-        store = DatabaseStore.open(directory.resolve("store"), memory);
+        store = RocksStore.open(directory.resolve("store"), memory);
 
         assertThatExceptionOfType(CorruptionException.class).isThrownBy(() -> store.expired(5, 0, 100, 10));
     }

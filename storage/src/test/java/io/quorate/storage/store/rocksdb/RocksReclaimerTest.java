@@ -243,7 +243,7 @@ class RocksReclaimerTest {
         for (int file = 0; file < 8; file++) {
             write(IntStream.range(1_000 * file, 1_000 * file + 1_000), 12_000);
         }
-        store.stores().forEach(Rocks::awaitQuiet);
+        Rocks.awaitQuiet(store);
         delete(IntStream.range(0, 8_000).filter(number -> number % 8 == 0));
         long fullBytes = storedBytes();
 

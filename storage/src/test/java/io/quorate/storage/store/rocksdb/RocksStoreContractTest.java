@@ -32,7 +32,7 @@ class RocksStoreContractTest extends KeyValueStoreContract {
 
     @Override
     protected KeyValueStore afterCrash(KeyValueStore crashed, Path directory, Path copy) throws Exception {
-        Rocks.copyQuiet(((RocksStore) crashed).stores(), directory, copy);
+        Rocks.copyQuiet((RocksStore) crashed, directory, copy);
         crashed.close();
         return RocksStore.open(copy.resolve("rocksdb"), memory);
     }

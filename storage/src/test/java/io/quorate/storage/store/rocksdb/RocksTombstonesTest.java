@@ -41,12 +41,12 @@ class RocksTombstonesTest {
 
     private final RocksMemory memory = RocksMemory.allocate(RocksSettings.DEFAULT);
     private final Path directory;
-    private final DatabaseStore store;
+    private final RocksStore store;
     private int index;
 
     RocksTombstonesTest(@TempDir Path directory) throws StoreOpenException {
         this.directory = directory;
-        store = DatabaseStore.open(directory.resolve("store"), memory);
+        store = RocksStore.open(directory.resolve("store"), memory);
     }
 
     @AfterEach
@@ -64,12 +64,12 @@ class RocksTombstonesTest {
     }
 
     private long tableBytes() {
-        return store.property("rocksdb.live-sst-files-size");
+        return Rocks.property(store, "rocksdb.live-sst-files-size");
     }
 
     private void awaitMaintenance() throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
-        store.maintenance().submit(done::countDown);
+        Rocks.maintenance(store).submit(done::countDown);
         assertThat(done.await(20, TimeUnit.SECONDS)).isTrue();
     }
 
@@ -141,7 +141,7 @@ class RocksTombstonesTest {
         store.sync();
         long fullBytes = tableBytes();
         CountDownLatch synced = new CountDownLatch(1);
-        store.maintenance().submit(synced::await);
+        Rocks.maintenance(store).submit(synced::await);
 
         store.write(meta(0, 0, ++index), KeyRanges.ALL, List.of());
         store.sync();
