@@ -17,10 +17,6 @@ public sealed interface BackupFile {
 
     /** An incremental backup: the entries that the leaders on one worker committed in about a second. */
     record Increment(String name, long bytes, List<EntryRange> ranges) implements BackupFile {
-        public Increment {
-            ranges = List.copyOf(ranges);
-        }
-
         @Override
         public List<String> fileNames() {
             return List.of(name);

@@ -18,8 +18,4 @@ public record PartitionRoute(
         Optional<Member> leader,
         long establishedTerm,
         Configuration configuration,
-        List<Member> learners) {
-    public PartitionRoute {
-        learners = List.copyOf(learners);
-    }
-}
+        List<Member> learners) {}

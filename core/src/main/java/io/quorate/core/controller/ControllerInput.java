@@ -18,11 +18,7 @@ public sealed interface ControllerInput {
     record HeartbeatArrived(long requestId, Heartbeat heartbeat) implements ControllerInput {}
 
     /** A worker's replies to directives. */
-    record RepliesArrived(String worker, List<DirectiveReply> replies) implements ControllerInput {
-        public RepliesArrived {
-            replies = List.copyOf(replies);
-        }
-    }
+    record RepliesArrived(String worker, List<DirectiveReply> replies) implements ControllerInput {}
 
     /** The timer, which fires every {@link ControllerCore#tickMillis}. */
     record Tick() implements ControllerInput {}

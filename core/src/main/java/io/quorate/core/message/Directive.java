@@ -34,16 +34,8 @@ public sealed interface Directive {
      * @param learners the replicas to replicate to in addition to the members
      */
     record Lead(int partition, long term, Configuration configuration, List<Member> learners, long incarnation)
-            implements Directive {
-        public Lead {
-            learners = List.copyOf(learners);
-        }
-    }
+            implements Directive {}
 
     /** Replicate to exactly these learners, if the worker is the leader in exactly this term. */
-    record SetLearners(int partition, long term, List<Member> learners) implements Directive {
-        public SetLearners {
-            learners = List.copyOf(learners);
-        }
-    }
+    record SetLearners(int partition, long term, List<Member> learners) implements Directive {}
 }

@@ -61,11 +61,7 @@ public sealed interface Message {
     record HeartbeatAck(long sequence, boolean idleAllowed) implements Message {}
 
     /** Controller → worker: the HTTP addresses of all controllers, the sender's first. */
-    record Controllers(List<String> addresses) implements Message {
-        public Controllers {
-            addresses = List.copyOf(addresses);
-        }
-    }
+    record Controllers(List<String> addresses) implements Message {}
 
     /** Leader → follower or learner. */
     record ReplicationRequests(List<Replication.Request> requests) implements Message {}

@@ -16,10 +16,6 @@ import java.util.stream.Stream;
  * @param nextMillis when to search again, no later than the next expiry; {@link Record#NEVER} if there is none
  */
 public record Expiries(List<Due> due, long nextMillis) {
-    public Expiries {
-        due = List.copyOf(due);
-    }
-
     /**
      * Computes the result by scanning all of a store's records.
      *

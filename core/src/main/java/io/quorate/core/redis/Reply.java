@@ -66,11 +66,7 @@ public sealed interface Reply {
     }
 
     /** An out-of-band message; an array in RESP2. */
-    record Push(List<Reply> items) implements Reply {
-        public Push {
-            items = List.copyOf(items);
-        }
-    }
+    record Push(List<Reply> items) implements Reply {}
 
     /** A map; a flat array in RESP2. */
     record MapReply(List<Map.Entry<Reply, Reply>> items) implements Reply {
@@ -87,11 +83,7 @@ public sealed interface Reply {
     }
 
     /** A map, such as the entries of several streams; an array of arrays of two elements in RESP2. */
-    record NestedMap(List<Map.Entry<Reply, Reply>> items) implements Reply {
-        public NestedMap {
-            items = List.copyOf(items);
-        }
-    }
+    record NestedMap(List<Map.Entry<Reply, Reply>> items) implements Reply {}
 
     /** The replies of a JSON command that has a different one in each version of the protocol. */
     record Versioned(Reply resp2, Reply resp3) implements Reply {

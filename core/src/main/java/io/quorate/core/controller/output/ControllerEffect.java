@@ -19,20 +19,12 @@ public sealed interface ControllerEffect {
     record SendDirectives(String worker, Message.Directives directives) implements ControllerEffect {}
 
     /** Sends the partition map, or its changes, to workers. It may be dropped for disconnected ones. */
-    record SendMap(List<String> workers, Message map) implements ControllerEffect {
-        public SendMap {
-            workers = List.copyOf(workers);
-        }
-    }
+    record SendMap(List<String> workers, Message map) implements ControllerEffect {}
 
     /**
      * Prompts workers to send a heartbeat now, to fetch an update. Disconnected ones get it with their next heartbeat.
      */
-    record RequestHeartbeats(List<String> workers) implements ControllerEffect {
-        public RequestHeartbeats {
-            workers = List.copyOf(workers);
-        }
-    }
+    record RequestHeartbeats(List<String> workers) implements ControllerEffect {}
 
     record HeartbeatReply(long requestId, HeartbeatResponse reply) implements ControllerEffect {}
 

@@ -10,10 +10,6 @@ import java.util.List;
  * @param records applied atomically, in this order
  */
 public record MetadataCommand(long epoch, List<MetadataRecord> records) {
-    public MetadataCommand {
-        records = List.copyOf(records);
-    }
-
     /** Returns the feature level that a controller needs to read this command. */
     public int level() {
         return records.stream().mapToInt(MetadataRecord::level).max().orElse(FeatureLevel.OLDEST_PEER);
