@@ -1,4 +1,5 @@
 package io.quorate.core.worker;
+import io.quorate.core.port.StoreView;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -13,7 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lets a long request read the store of a scenario. */
-record ScenarioHost(ScenarioDisk disk, int partition, boolean hasMemory) implements LongTask.Host {
+record ScenarioHost(ScenarioDisk disk, int partition, boolean hasMemory) implements LongTask.Host, StoreView {
+    @Override
+    public StoreView store() {
+        return this;
+    }
+
+    @Override
+    public void close() {}
+
     @Override
     public Optional<Record> read(Space space, Bytes key) {
         return disk.read(partition, space, key);

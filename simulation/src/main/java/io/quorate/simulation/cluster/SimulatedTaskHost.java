@@ -1,4 +1,5 @@
 package io.quorate.simulation.cluster;
+import io.quorate.core.port.StoreView;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -12,7 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lets a long request read a simulated store. */
-record SimulatedTaskHost(SimulatedDisk disk, int partition) implements LongTask.Host {
+record SimulatedTaskHost(SimulatedDisk disk, int partition) implements LongTask.Host, StoreView {
+    @Override
+    public StoreView store() {
+        return this;
+    }
+
+    @Override
+    public void close() {}
+
 
     @Override
     public Optional<Record> read(Space space, Bytes key) {

@@ -1,4 +1,5 @@
 package io.quorate.core.replica.context;
+import io.quorate.core.port.StoreView;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -18,21 +19,9 @@ import java.util.Optional;
 public interface LongTask {
 
     /** The worker as a task sees it. Its methods may block. */
-    interface Host extends Budget.Allowance, MemoryRange.Stored {
-        Optional<Record> read(Space space, Bytes key);
-
-        /** See {@link io.quorate.core.port.StoreView#skipNextWrite}. */
-        default void skipNextWrite() {}
-
-        /** See {@link io.quorate.core.port.StoreView#scan}. */
-        default RecordChunk scan(Bytes prefix, Bytes from, int limit) {
-            return RecordChunk.of(prefix, recordsFrom(from, limit));
-        }
-
-        /** The store's key counts; empty if only a scan can tell. */
-        default Optional<List<KeyCounts>> counts() {
-            return Optional.empty();
-        }
+    interface Host extends Budget.Allowance {
+        /** The snapshot. The worker closes it. */
+        StoreView store();
 
         RedisEnvironment environment();
     }

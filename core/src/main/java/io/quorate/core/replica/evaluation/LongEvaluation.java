@@ -122,7 +122,7 @@ public final class LongEvaluation implements LongTask {
     @Override
     public void run(Host host) {
         if (!hasSnapshot && !unflushed.isEmpty()) {
-            host.skipNextWrite();
+            host.store().skipNextWrite();
         }
         hasSnapshot = true;
         if (awaitsIndexes && !queries.isAttached()) {

@@ -94,7 +94,7 @@ public final class SnapshotRead implements LongTask {
                 Integer.parseInt(list.keyword(3)),
                 Integer.parseInt(list.keyword(4)),
                 ScanDetail.VALUES);
-        ScannedPage page = MemoryRange.empty(start.logTimeMillis()).page(scan, host);
+        ScannedPage page = MemoryRange.empty(start.logTimeMillis()).page(scan, host.store()::recordsFrom);
         List<KeyedRecord> records = new ArrayList<>();
         for (long bytes = 0; records.size() < page.records().size() && bytes < scan.maxBytes(); ) {
             KeyedRecord listed = start.clockOffset().toWallTime(page.records().get(records.size()));
@@ -115,7 +115,7 @@ public final class SnapshotRead implements LongTask {
     }
 
     private KeyedRecord withElements(CommandEngine commands, KeyedRecord listed, Host host) {
-        Record stored = host.read(Space.KEYS, listed.key()).orElseThrow();
+        Record stored = host.store().read(Space.KEYS, listed.key()).orElseThrow();
         Value root = start.clockOffset().toWallTime(stored).value();
         FewPages pages = new FewPages(host, root.bytes().length());
         if (StoredCollection.lengthOf(root) > MAX_INLINE_ELEMENTS) {
@@ -155,7 +155,7 @@ public final class SnapshotRead implements LongTask {
 
         @Override
         public @Nullable Bytes read(CollectionType type, Bytes pageKey) {
-            Optional<Record> page = bytes > MAX_INLINE_BYTES ? Optional.empty() : host.read(Space.PAGES, pageKey);
+            Optional<Record> page = bytes > MAX_INLINE_BYTES ? Optional.empty() : host.store().read(Space.PAGES, pageKey);
             bytes += page.map(Record::bytes).orElse(0L);
             return page.map(found -> found.value().bytes()).orElse(null);
         }

@@ -40,21 +40,21 @@ final class StoredView implements PartitionView {
     private final LongEvaluation task;
     private final Entry start;
     private final Footprint footprint;
-    private final LongTask.Host store;
+    private final LongTask.Host host;
     private final Budget budget;
     private final List<Bytes> createdIds = new ArrayList<>();
     private long serial = FIRST_SERIAL;
 
-    StoredView(LongEvaluation task, LongTask.Host store, Budget budget) {
+    StoredView(LongEvaluation task, LongTask.Host host, Budget budget) {
         this.task = task;
         this.start = task.start;
         this.footprint = task.footprint;
-        this.store = store;
+        this.host = host;
         this.budget = budget;
     }
 
     private Optional<Record> read(Space space, Bytes key) {
-        return task.unflushed.read(space, key, store::read);
+        return task.unflushed.read(space, key, host.store()::read);
     }
 
     @Override
@@ -90,7 +90,7 @@ final class StoredView implements PartitionView {
         }
         var request = new ScanRequest(
                 task.input.request().partition(), prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
-        ScannedPage page = task.unflushed.page(request, store::scan);
+        ScannedPage page = task.unflushed.page(request, host.store()::scan);
         page.records().forEach(each -> footprint.found(each.key(), each.record()));
         return new Page(page.records().stream().map(KeyedRecord::key).toList(), page.next());
     }
@@ -98,7 +98,7 @@ final class StoredView implements PartitionView {
     @Override
     public OptionalLong maintainedCount(int database) {
         return task.unflushed.isEmpty() && footprint.mayList(Databases.prefix(database))
-                ? store.counts().stream()
+                ? host.store().counts().stream()
                         .flatMap(List::stream)
                         .filter(counts -> counts.database() == database && counts.isMarked())
                         .mapToLong(KeyCounts::keys)
@@ -133,7 +133,7 @@ final class StoredView implements PartitionView {
             return Reply.NULL;
         }
         footprint.expiresAt(task.queries().expiresMillis());
-        return task.queries().run(query, keyspace, task.input.scope(), store);
+        return task.queries().run(query, keyspace, task.input.scope(), host);
     }
 
     @Override
@@ -143,7 +143,7 @@ final class StoredView implements PartitionView {
 
     @Override
     public int randomSeed() {
-        return store.environment().randomSeed();
+        return host.environment().randomSeed();
     }
 
     @Override

@@ -76,7 +76,7 @@ public final class IndexUpdate implements LongTask {
 
     @Override
     public void run(Host host) {
-        host.skipNextWrite();
+        host.store().skipNextWrite();
         view = engine.update(partition, snapshot(host), changes);
     }
 
@@ -90,17 +90,17 @@ public final class IndexUpdate implements LongTask {
 
             @Override
             public Optional<Record> key(Bytes storedKey) {
-                return unflushed.read(Space.KEYS, storedKey, host::read);
+                return unflushed.read(Space.KEYS, storedKey, host.store()::read);
             }
 
             @Override
             public Optional<Record> page(Bytes pageKey) {
-                return unflushed.read(Space.PAGES, pageKey, host::read);
+                return unflushed.read(Space.PAGES, pageKey, host.store()::read);
             }
 
             @Override
             public long countKeys(int database) {
-                return host.counts().stream()
+                return host.store().counts().stream()
                         .flatMap(List::stream)
                         .filter(counts -> counts.database() == database)
                         .mapToLong(KeyCounts::keys)
@@ -111,7 +111,7 @@ public final class IndexUpdate implements LongTask {
             public PartitionView.Page list(Bytes prefix, Bytes from) {
                 ScannedPage page = unflushed.page(
                         new ScanRequest(partition, prefix, from, LISTED_KEYS, ScanRequest.MAX_BYTES, ScanDetail.KEYS),
-                        host::scan);
+                        host.store()::scan);
                 return new PartitionView.Page(
                         page.records().stream().map(KeyedRecord::key).toList(), page.next());
             }

@@ -254,29 +254,13 @@ public final class LongTaskRunner {
             return maxWork;
         }
 
-        @Override
-        public void skipNextWrite() {
-            view.skipNextWrite();
-        }
+
+
+
 
         @Override
-        public Optional<Record> read(Space space, Bytes key) {
-            return view.read(space, key);
-        }
-
-        @Override
-        public List<KeyedRecord> recordsFrom(Bytes from, int limit) {
-            return view.recordsFrom(from, limit);
-        }
-
-        @Override
-        public RecordChunk scan(Bytes prefix, Bytes from, int limit) {
-            return view.scan(prefix, from, limit);
-        }
-
-        @Override
-        public Optional<List<KeyCounts>> counts() {
-            return view.counts();
+        public StoreView store() {
+            return view;
         }
 
         @Override

@@ -42,7 +42,7 @@ class LongTaskRunnerTest implements StoreExecutor.Core {
         LongTask task = host -> {
             running.complete(host);
             mayEnd.join();
-            host.read(Space.KEYS, key("a"));
+            host.store().read(Space.KEYS, key("a"));
         };
         try (JsonStore store = JsonStore.open(directory)) {
             LongTaskRunner runner = new LongTaskRunner("test", store, this, 1);
@@ -51,17 +51,17 @@ class LongTaskRunnerTest implements StoreExecutor.Core {
             store.write(meta(5, 0, 2), List.of(put("a", record(2, "after"))));
             LongTask.Host host = running.get(20, TimeUnit.SECONDS);
 
-            assertThat(host.read(Space.KEYS, key("a"))).contains(record(1, "before"));
+            assertThat(host.store().read(Space.KEYS, key("a"))).contains(record(1, "before"));
             assertThat(runner.isIdle()).isFalse();
 
             if (isCancelled) {
                 runner.release(task);
-                assertThatIllegalStateException().isThrownBy(() -> host.read(Space.KEYS, key("a")));
+                assertThatIllegalStateException().isThrownBy(() -> host.store().read(Space.KEYS, key("a")));
             }
             mayEnd.complete(true);
             ended.get(20, TimeUnit.SECONDS);
 
-            assertThatIllegalStateException().isThrownBy(() -> host.read(Space.KEYS, key("a")));
+            assertThatIllegalStateException().isThrownBy(() -> host.store().read(Space.KEYS, key("a")));
             assertThat(runner.isIdle()).isTrue();
             runner.close();
         }
