@@ -1,4 +1,5 @@
 package io.quorate.resp;
+import java.util.OptionalInt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -117,7 +118,7 @@ class WithdrawnCallsTest {
     @Test
     void theSourceOfAScriptDoesNotFillTheSendWindow() {
         callbacks.remove().accept(new RedisOutcome.Unknown());
-        var script = new RedisBatch.Script(Bytes.utf8("0".repeat(40)), Optional.of(Bytes.wrap(new byte[100_000])));
+        var script = new RedisBatch.Script(Bytes.utf8("0".repeat(40)), Optional.of(Bytes.wrap(new byte[100_000])), OptionalInt.empty());
         staying.send(List.of(script), Collections.nCopies(1_000, "x").toArray(String[]::new));
         flushes.forEach(Runnable::run);
         assertThat(batches.getLast().atomicCommands()).hasSizeGreaterThan(980);

@@ -24,9 +24,6 @@ public record RestorePoint(
         positions = List.copyOf(positions);
     }
 
-    public RestorePoint(long startedMillis, long endedMillis, List<LogPosition> positions) {
-        this(startedMillis, endedMillis, positions, Partitioner.SHA256, Optional.empty());
-    }
 
     /** Whether both restore the same keys and settings. */
     public boolean hasStateOf(RestorePoint other) {

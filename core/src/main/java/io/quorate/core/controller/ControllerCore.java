@@ -109,12 +109,10 @@ public final class ControllerCore {
     /** Whether the warning that LEADER_REGION has no workers has been logged. */
     private boolean regionLogged;
 
-    /** @param newCluster the cluster's UUID if this controller creates the cluster */
-    public ControllerCore(ControllerSettings settings, UUID newCluster) {
-        this(settings, newCluster, ControllerRules.STANDARD);
-    }
-
-    /** Accepts other rules, so that the simulation can inject bugs. */
+    /**
+     * @param newCluster the cluster's UUID if this controller creates the cluster
+     * @param rules other than the standard ones only if the simulation injects a bug
+     */
     public ControllerCore(ControllerSettings settings, UUID newCluster, ControllerRules rules) {
         this(settings, new NewCluster(newCluster, Optional.empty()), rules);
     }

@@ -15,11 +15,6 @@ import java.util.Optional;
  */
 public record IdempotencyRecord(
         long fingerprint, Status status, Revision revision, int item, boolean existed, Optional<Bytes> result) {
-    /** Creates the outcome of a write that was applied or has a single command. */
-    public IdempotencyRecord(
-            long fingerprint, Status status, Revision revision, boolean existed, Optional<Bytes> result) {
-        this(fingerprint, status, revision, 0, existed, result);
-    }
 
     public enum Status {
         APPLIED,

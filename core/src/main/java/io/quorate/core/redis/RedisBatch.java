@@ -93,11 +93,7 @@ public record RedisBatch(
      * @param firstDatabase the stored database that the client knows as number 0, from feature level 8. Without it, the
      *     script uses only the request's database.
      */
-    public record Script(Bytes sha1, Optional<Bytes> source, OptionalInt firstDatabase) {
-        public Script(Bytes sha1, Optional<Bytes> source) {
-            this(sha1, source, OptionalInt.empty());
-        }
-    }
+    public record Script(Bytes sha1, Optional<Bytes> source, OptionalInt firstDatabase) {}
 
     /**
      * Identifies a request, so that it is applied at most once. Like a session slot of NFSv4.1 (RFC 8881,

@@ -102,12 +102,8 @@ public final class MessageFeed {
     private int delivering;
     private Optional<String> gap = Optional.empty();
 
-    /** Creates a feed that knows no leaders, so that each sync reads every end. */
-    public MessageFeed(int partitions) {
-        this(partitions, _ -> Optional.empty());
-    }
 
-    /** @param leaders the worker that leads a partition, if it is known */
+    /** @param leaders the worker that leads a partition, if it is known. Otherwise each sync reads its end. */
     public MessageFeed(int partitions, IntFunction<Optional<String>> leaders) {
         this.leaders = leaders;
         for (int partition = 0; partition < partitions; partition++) {

@@ -1,4 +1,5 @@
 package io.quorate.core.controller;
+import io.quorate.core.controller.state.ControllerRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,7 +86,7 @@ class RedisEndpointsScenarioTest {
         TestCluster cluster = new TestCluster(settings(Optional.of(Partitioner.CRC16)), 3).run(1_500);
         assertThat(cluster.configure(Optional.of(2), Optional.empty())).isEmpty();
         Bytes snapshot = MetadataCodec.encode(cluster.state());
-        cluster.controller = new ControllerCore(settings(Optional.empty()), new UUID(8, 8));
+        cluster.controller = new ControllerCore(settings(Optional.empty()), new UUID(8, 8), ControllerRules.STANDARD);
         cluster.input(new ControllerInput.Restored(cluster.log.size(), snapshot));
         cluster.input(new ControllerInput.Recovered(1));
         cluster.activate();

@@ -1,4 +1,5 @@
 package io.quorate.core.controller;
+import io.quorate.core.controller.state.ControllerRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -297,7 +298,7 @@ class RegistrationScenarioTest {
 
     /** Returns a second controller with the first one's settings and committed state. */
     private static ControllerCore standby(TestCluster cluster) {
-        ControllerCore second = new ControllerCore(cluster.settings, new UUID(88, 88));
+        ControllerCore second = new ControllerCore(cluster.settings, new UUID(88, 88), ControllerRules.STANDARD);
         handle(second, new ControllerInput.Restored(1, MetadataCodec.encode(cluster.state())), cluster);
         cluster.log.clear();
         return second;

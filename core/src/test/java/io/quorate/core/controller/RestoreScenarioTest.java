@@ -1,4 +1,5 @@
 package io.quorate.core.controller;
+import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that partitions have no leader while a restore replaces their state. */
 class RestoreScenarioTest {
     private static final RestorePoint RESTORE_POINT =
-            new RestorePoint(0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)));
+            new RestorePoint(0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)), Partitioner.SHA256, Optional.empty());
 
     private final TestCluster cluster = TestCluster.of(2, 4, 3, 2).upgraded();
     private final Restore checking =
@@ -83,7 +84,7 @@ class RestoreScenarioTest {
     }
 
     private static long restored(long termOfBackup, long wallMillis) {
-        RestorePoint restorePoint = new RestorePoint(0, 0, List.of(new LogPosition(termOfBackup, 5)));
+        RestorePoint restorePoint = new RestorePoint(0, 0, List.of(new LogPosition(termOfBackup, 5)), Partitioner.SHA256, Optional.empty());
         return Restore.of("/b", new RestorePoint.Location("", 0), restorePoint, 1, Optional.empty(), wallMillis)
                 .position()
                 .term();

@@ -1,4 +1,5 @@
 package io.quorate.core.controller;
+import io.quorate.core.controller.state.ControllerRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +49,7 @@ class SalvageScenarioTest {
     }
 
     private void recover(Bytes state) {
-        cluster.controller = new ControllerCore(cluster.settings, new UUID(9, 9));
+        cluster.controller = new ControllerCore(cluster.settings, new UUID(9, 9), ControllerRules.STANDARD);
         cluster.input(new ControllerInput.Recovered(1_234));
         cluster.input(new ControllerInput.Restored(1, state));
         cluster.sent.clear();
@@ -95,7 +96,7 @@ class SalvageScenarioTest {
         cluster.workers.values().forEach(worker -> worker.mapVersion = workersKeepTheirMaps ? worker.mapVersion : 0);
         cluster.worker(first.get(2)).stop();
 
-        cluster.controller = new ControllerCore(cluster.settings, new UUID(9, 9));
+        cluster.controller = new ControllerCore(cluster.settings, new UUID(9, 9), ControllerRules.STANDARD);
         cluster.input(new ControllerInput.Restored(1, snapshot));
         cluster.sent.clear();
         cluster.activate();

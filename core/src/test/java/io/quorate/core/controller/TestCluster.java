@@ -1,4 +1,5 @@
 package io.quorate.core.controller;
+import io.quorate.core.controller.state.ControllerRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,7 +80,7 @@ final class TestCluster {
 
     TestCluster(ControllerSettings settings, int workers) {
         this.settings = settings;
-        this.controller = new ControllerCore(settings, CLUSTER);
+        this.controller = new ControllerCore(settings, CLUSTER, ControllerRules.STANDARD);
         activate();
         for (int number = 1; number <= workers; number++) {
             add("w" + number);
@@ -96,7 +97,7 @@ final class TestCluster {
     static TestCluster atLevel(int level, TestCluster cluster) {
         List<MetadataCommand> commands = List.copyOf(cluster.log);
         cluster.log.clear();
-        cluster.controller = new ControllerCore(cluster.settings, CLUSTER);
+        cluster.controller = new ControllerCore(cluster.settings, CLUSTER, ControllerRules.STANDARD);
         for (MetadataCommand command : commands) {
             var old = command.records().stream()
                     .map(record -> record instanceof MetadataRecord.LevelRaised
@@ -156,7 +157,7 @@ final class TestCluster {
 
     /** Replaces the controller with a new one that has the same log and no volatile state. */
     void failOver() {
-        ControllerCore next = new ControllerCore(settings, new UUID(88, 88));
+        ControllerCore next = new ControllerCore(settings, new UUID(88, 88), ControllerRules.STANDARD);
         Bytes state = MetadataCodec.encode(controller.state());
         controller = next;
         input(new ControllerInput.Restored(log.size(), state));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class MessageFeedTest {
     private static final FeedOutcome NO_LEADER = new FeedOutcome.NotServed(Problem.NO_LEADER, "no leader");
 
-    private MessageFeed feed = new MessageFeed(2);
+    private MessageFeed feed = new MessageFeed(2, _ -> Optional.empty());
     private final List<FeedRequest> open = new ArrayList<>();
     private final List<String> delivered = new ArrayList<>();
     private long nowMillis;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class IdempotencyRecordCodecV1Test {
     private static final IdempotencyRecord OUTCOME =
-            new IdempotencyRecord(5, Status.APPLIED, Samples.REVISION, true, Optional.of(Bytes.utf8("42")));
+            new IdempotencyRecord(5, Status.APPLIED, Samples.REVISION, 0, true, Optional.of(Bytes.utf8("42")));
     private static final int FLAGS_AT = 9;
 
     @Test
@@ -25,7 +25,7 @@ class IdempotencyRecordCodecV1Test {
 
     @Test
     void anOutcomeWithoutAResultTakesFewBytes() {
-        IdempotencyRecord without = new IdempotencyRecord(-1, Status.APPLIED, Samples.REVISION, true, Optional.empty());
+        IdempotencyRecord without = new IdempotencyRecord(-1, Status.APPLIED, Samples.REVISION, 0, true, Optional.empty());
         assertThat(IdempotencyRecordCodecV1.encode(without).length()).isLessThanOrEqualTo(13);
     }
 }

@@ -49,7 +49,7 @@ final class RandomLog {
         return new IdempotencyRecord(
                 values.anyLong(),
                 values.oneOf(IdempotencyRecord.Status.values()),
-                values.revision(),
+                values.revision(), 0,
                 values.anyBoolean(),
                 values.anyBoolean() ? Optional.empty() : Optional.of(values.bytes(30)));
     }

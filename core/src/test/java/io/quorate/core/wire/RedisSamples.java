@@ -151,8 +151,8 @@ final class RedisSamples {
         List<AtomicCommand> atomicCommands =
                 List.of(get, AtomicCommand.transaction(List.of(get, get), Map.of(KEY, new Revision(2, 9))));
         List<RedisBatch.Script> scripts = List.of(
-                new RedisBatch.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1"))),
-                new RedisBatch.Script(Bytes.utf8("b2"), Optional.empty()));
+                new RedisBatch.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1")), OptionalInt.empty()),
+                new RedisBatch.Script(Bytes.utf8("b2"), Optional.empty(), OptionalInt.empty()));
         Map<String, Message> samples = new LinkedHashMap<>();
         samples.put("read", forward(new RedisBatch(3, 16, 0, 1 << 20, false, List.of(get))));
         samples.put(

@@ -38,12 +38,12 @@ final class Samples {
     static final Bytes ID = Bytes.wrap(HexFormat.of().parseHex("00112233445566778899aabbccddeeff"));
     static final Bytes OTHER_ID = Bytes.wrap(HexFormat.of().parseHex("ffeeddccbbaa99887766554433221100"));
     private static final IdempotencyRecord APPLIED =
-            new IdempotencyRecord(0x0123456789ABCDEFL, Status.APPLIED, REVISION, false, Optional.empty());
+            new IdempotencyRecord(0x0123456789ABCDEFL, Status.APPLIED, REVISION, 0, false, Optional.empty());
 
     private static final SessionState TWO_WRITES = SessionState.NEW
             .from(7)
             .with(7, APPLIED)
-            .with(262, new IdempotencyRecord(7, Status.APPLIED, REVISION, true, Optional.of(Bytes.utf8("-42"))));
+            .with(262, new IdempotencyRecord(7, Status.APPLIED, REVISION, 0, true, Optional.of(Bytes.utf8("-42"))));
 
     private Samples() {}
 
@@ -113,22 +113,22 @@ final class Samples {
     static Map<String, IdempotencyRecord> idempotencyRecords() {
         Map<String, IdempotencyRecord> samples = new LinkedHashMap<>();
         samples.put("applied", APPLIED);
-        samples.put("replaced", new IdempotencyRecord(-1, Status.APPLIED, REVISION, true, Optional.empty()));
+        samples.put("replaced", new IdempotencyRecord(-1, Status.APPLIED, REVISION, 0, true, Optional.empty()));
         samples.put(
                 "condition-failed",
-                new IdempotencyRecord(0, Status.CONDITION_FAILED, REVISION, true, Optional.empty()));
+                new IdempotencyRecord(0, Status.CONDITION_FAILED, REVISION, 0, true, Optional.empty()));
         samples.put(
                 "condition-failed-missing",
-                new IdempotencyRecord(7, Status.CONDITION_FAILED, Revision.NONE, true, Optional.empty()));
+                new IdempotencyRecord(7, Status.CONDITION_FAILED, Revision.NONE, 0, true, Optional.empty()));
         samples.put(
                 "item-failed",
                 new IdempotencyRecord(7, Status.CONDITION_FAILED, REVISION, 127, true, Optional.empty()));
         samples.put(
                 "not-an-integer",
-                new IdempotencyRecord(7, Status.NOT_AN_INTEGER, Revision.NONE, true, Optional.empty()));
-        samples.put("result", new IdempotencyRecord(7, Status.APPLIED, REVISION, true, Optional.of(Bytes.utf8("-42"))));
+                new IdempotencyRecord(7, Status.NOT_AN_INTEGER, Revision.NONE, 0, true, Optional.empty()));
+        samples.put("result", new IdempotencyRecord(7, Status.APPLIED, REVISION, 0, true, Optional.of(Bytes.utf8("-42"))));
         samples.put(
-                "result-empty", new IdempotencyRecord(7, Status.APPLIED, REVISION, false, Optional.of(Bytes.EMPTY)));
+                "result-empty", new IdempotencyRecord(7, Status.APPLIED, REVISION, 0, false, Optional.of(Bytes.EMPTY)));
         return samples;
     }
 

@@ -1,4 +1,5 @@
 package io.quorate.core.worker;
+import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,7 +78,7 @@ class ReplicaBackupServiceTest {
     @Test
     void anUnappliedKeyBlocksARestore() {
         Restore restore = Restore.of(
-                "", new RestorePoint.Location("", 0), new RestorePoint(0, 0, List.of()), 1, Optional.empty(), 0);
+                "", new RestorePoint.Location("", 0), new RestorePoint(0, 0, List.of(), Partitioner.SHA256, Optional.empty()), 1, Optional.empty(), 0);
         List<Boolean> inTheWay = new ArrayList<>();
         Consumer<WorkerCore> look =
                 core -> inTheWay.add(core.backup(cluster.now()).logConflictsWith(restore, ScenarioCluster.PARTITION));

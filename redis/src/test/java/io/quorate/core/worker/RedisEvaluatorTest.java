@@ -1,4 +1,5 @@
 package io.quorate.core.worker;
+import java.util.OptionalInt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -404,7 +405,7 @@ class RedisEvaluatorTest {
         String first = atomicCommands.getFirst().commands().getFirst().keyword(0);
         Bytes endless = Bytes.utf8("endless");
         List<RedisBatch.Script> scripts =
-                first.equals("EVALSHA") ? List.of(new RedisBatch.Script(endless, Optional.of(endless))) : List.of();
+                first.equals("EVALSHA") ? List.of(new RedisBatch.Script(endless, Optional.of(endless), OptionalInt.empty())) : List.of();
         var request = new RedisBatch(
                 0,
                 1,

@@ -1,4 +1,5 @@
 package io.quorate.core.worker;
+import java.util.OptionalInt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -125,7 +126,7 @@ class ThresholdsTest extends RedisScenario {
                 1 << 20,
                 false,
                 List.of(atomicCommand("EVALSHA_RO chase 0")),
-                List.of(new RedisBatch.Script(chase.sha1(), Optional.of(chase.source()))),
+                List.of(new RedisBatch.Script(chase.sha1(), Optional.of(chase.source()), OptionalInt.empty())),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -51,7 +51,7 @@ final class RedisSubscriber {
         this.cluster = cluster;
         this.effects = effects;
         this.passed = new int[effects.size()];
-        this.feed = new MessageFeed(effects.size());
+        this.feed = new MessageFeed(effects.size(), _ -> Optional.empty());
     }
 
     /** Notes that a message with this token must be delivered after an earlier one. */
@@ -64,7 +64,7 @@ final class RedisSubscriber {
         if (!isConnected() || cluster.time.chance(RECONNECT_PROBABILITY)) {
             worker = any;
             processEpoch = any.processEpoch();
-            feed = new MessageFeed(effects.size());
+            feed = new MessageFeed(effects.size(), _ -> Optional.empty());
             sync = feed.sync();
             subscribedAfter = List.of();
             poll();

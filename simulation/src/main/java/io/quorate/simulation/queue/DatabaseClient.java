@@ -1,4 +1,5 @@
 package io.quorate.simulation.queue;
+import java.util.OptionalInt;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
@@ -168,7 +169,7 @@ public abstract class DatabaseClient extends FeatureClient {
 
     public static RedisBatch.Script script(String source) {
         Bytes text = Bytes.utf8(source);
-        return new RedisBatch.Script(Bytes.utf8(Checksums.sha1Hex(text)), Optional.of(text));
+        return new RedisBatch.Script(Bytes.utf8(Checksums.sha1Hex(text)), Optional.of(text), OptionalInt.empty());
     }
 
     static AtomicCommand transaction(List<String> commands, boolean isLong) {

@@ -1,4 +1,5 @@
 package io.quorate.storage.backup;
+import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +50,7 @@ class ReplayClearTest {
     }
 
     private static RestorePoint pointAt(long index) {
-        return new RestorePoint(index, index, List.of(new LogPosition(1, index)));
+        return new RestorePoint(index, index, List.of(new LogPosition(1, index)), Partitioner.SHA256, Optional.empty());
     }
 
     @BeforeEach

@@ -1,4 +1,5 @@
 package io.quorate.storage.backup;
+import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +38,7 @@ class ReplayClockTest {
             new Archive("target", new BackedUpCluster.MemoryStorage(), new BackupFormatV1(Optional.empty()));
 
     private static RestorePoint restorePointAt(long index) {
-        return new RestorePoint(index, index, List.of(new LogPosition(1, index)));
+        return new RestorePoint(index, index, List.of(new LogPosition(1, index)), Partitioner.SHA256, Optional.empty());
     }
 
     /** Creates a full backup with one key at entry 1, and an entry 2 that logs another offset. */

@@ -1,4 +1,5 @@
 package io.quorate.storage.backup;
+import io.quorate.api.Partitioner;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -149,7 +150,7 @@ class ReplayCollectionsTest {
     }
 
     private static RestorePoint pointAt(long index) {
-        return new RestorePoint(index, index, List.of(new LogPosition(1, index), new LogPosition(1, index)));
+        return new RestorePoint(index, index, List.of(new LogPosition(1, index), new LogPosition(1, index)), Partitioner.SHA256, Optional.empty());
     }
 
     private RestorePoint last() {

@@ -1,4 +1,5 @@
 package io.quorate.storage.backup;
+import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -128,7 +129,7 @@ class ReplayStagedWritesTest {
     }
 
     private static RestorePoint pointAt(int index) {
-        return new RestorePoint(index, index, List.of(new LogPosition(1, index)));
+        return new RestorePoint(index, index, List.of(new LogPosition(1, index)), Partitioner.SHA256, Optional.empty());
     }
 
     private Catalog backUp(int fullIndex) {

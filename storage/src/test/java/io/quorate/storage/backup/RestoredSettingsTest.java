@@ -88,7 +88,7 @@ class RestoredSettingsTest {
         var page = new CatalogPage(
                 List.of(),
                 List.of(
-                        new RestorePoint(1, 2, positions),
+                        new RestorePoint(1, 2, positions, Partitioner.SHA256, Optional.empty()),
                         new RestorePoint(1, 2, positions, Partitioner.SHA256, Optional.of(PROFILE.with(MISTAKE)))));
         String name = "catalog/0-1";
         cluster.archive.writePage(name, page);
