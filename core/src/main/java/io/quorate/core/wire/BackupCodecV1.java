@@ -73,13 +73,8 @@ public final class BackupCodecV1 {
         return file.field(rest, whole -> whole);
     });
 
-    public static final Codec<CatalogPage> PAGE = page(false, false);
 
-    /** A page of version 2, in which each restore point ends with its partitioner. */
-    public static final Codec<CatalogPage> PAGE_WITH_PARTITIONER = page(true, false);
 
-    /** A page of version 4, in which each restore point also has its Redis settings. */
-    public static final Codec<CatalogPage> PAGE_WITH_REDIS = page(true, true);
 
     private static final Codec<BackupPlan> PLAN = record(f -> new BackupPlan(
             f.field(TEXT, BackupPlan::target),
@@ -147,7 +142,8 @@ public final class BackupCodecV1 {
 
     private BackupCodecV1() {}
 
-    private static Codec<CatalogPage> page(boolean hasPartitioner, boolean hasRedis) {
+    /** Describes a catalog page. Its restore points end with their partitioner from version 2, and their Redis settings from 4. */
+    public static Codec<CatalogPage> page(boolean hasPartitioner, boolean hasRedis) {
         Codec<RestorePoint> point = record(f -> new RestorePoint(
                 f.field(ZIGZAG, RestorePoint::startedMillis),
                 f.field(ZIGZAG, RestorePoint::endedMillis),

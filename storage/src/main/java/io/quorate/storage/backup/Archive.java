@@ -344,17 +344,13 @@ public final class Archive {
     /** Writes a page, and returns its size before compression. */
     int writePage(String name, CatalogPage page) {
         ByteWriter content = new ByteWriter();
-        BackupCodecV1.PAGE_WITH_REDIS.write(content, page);
+        pageLayout(BackupFormatV1.VERSION_WITH_POINT_SETTINGS).write(content, page);
         storage.put(name, format.seal(name, content.toArray(), BackupFormatV1.VERSION_WITH_POINT_SETTINGS));
         return content.size();
     }
 
     private static Codec<CatalogPage> pageLayout(int version) {
-        return switch (version) {
-            case BackupFormatV1.VERSION -> BackupCodecV1.PAGE;
-            case BackupFormatV1.VERSION_WITH_POINT_SETTINGS -> BackupCodecV1.PAGE_WITH_REDIS;
-            default -> BackupCodecV1.PAGE_WITH_PARTITIONER;
-        };
+        return BackupCodecV1.page(version >= BackupFormatV1.VERSION_WITH_PARTITIONER, version >= BackupFormatV1.VERSION_WITH_POINT_SETTINGS);
     }
 
     public RestorePoint restorePoint(RestorePoint.Location location) {
