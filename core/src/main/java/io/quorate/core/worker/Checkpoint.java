@@ -18,7 +18,7 @@ import java.util.Map;
  * before the checkpoint started, up to the first unapplied entry. Entries that have been unapplied since the previous
  * checkpoint are rewritten first ({@link TailRewrite}), so that they do not block truncation.
  */
-final class Checkpoint {
+public final class Checkpoint {
     private final WorkerContext context;
     private final WorkerLog log;
     private final Replicas replicas;
@@ -38,11 +38,11 @@ final class Checkpoint {
         this.rewrite = new TailRewrite(context, log, backpressure, replicas);
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return running;
     }
 
-    boolean canStart() {
+    public boolean canStart() {
         return !running && !anyInstalling();
     }
 

@@ -14,7 +14,7 @@ import io.quorate.core.replica.state.WorkerMemory;
  * <p>Appends from other leaders are dropped only if the memtables are too large, which a local flush resolves. Dropping
  * them because of uncommitted entries could deadlock two workers.
  */
-final class MemoryLimiter {
+public final class MemoryLimiter {
     /** Fewer deleted records free too little disk space to be worth a checkpoint. */
     private static final int MANY_DELETIONS = 256;
 
@@ -73,8 +73,8 @@ final class MemoryLimiter {
                 awaitsDrop || deletions >= MANY_DELETIONS);
     }
 
-    /** Frees memory if the tables or logs exceed their limits; returns the totals afterwards. */
-    ReplicaTotals limit(long tableBytes) {
+    /** Frees memory if the tables or logs exceed their limits, by backpressure if necessary; returns the totals afterwards. */
+    public ReplicaTotals limit(long tableBytes) {
         ReplicaTotals held = totals();
         memory.replicas(held.replicas());
         long maxLogBytes = settings.transferBytes();
@@ -116,7 +116,7 @@ final class MemoryLimiter {
     }
 
     /** Drops flushed memtables, and then cached records, until about {@code wantedBytes} are free or none is left. */
-    void evict(long wantedBytes) {
+    public void evict(long wantedBytes) {
         long freed = 0;
         for (ReplicaRoles roles : replicas.all()) {
             if (freed < wantedBytes) {
@@ -126,7 +126,8 @@ final class MemoryLimiter {
         memory.tables.caches.evict(wantedBytes - freed);
     }
 
-    void discardUnused() {
+    /** Gives up the spare memory that has not been needed since the last call. */
+    public void discardUnused() {
         memory.tables.pool.discardUnused();
     }
 

@@ -1,4 +1,5 @@
 package io.quorate.core.worker;
+import io.quorate.core.replica.resource.Backpressure;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -399,13 +400,7 @@ public final class WorkerCore {
         checkpoint.start();
     }
 
-    public boolean canStartCheckpoint() {
-        return checkpoint.canStart();
-    }
 
-    public boolean isCheckpointRunning() {
-        return checkpoint.isRunning();
-    }
 
     /** The store was synced for a checkpoint. */
     public void storeSynced(long number, Now now) {
@@ -413,28 +408,12 @@ public final class WorkerCore {
         checkpoint.synced(number);
     }
 
-    /**
-     * Records the state of the disk.
-     *
-     * @param logFull the shared log is too long, so client writes are rejected until it is truncated
-     */
-    public void disk(DiskSpace space, boolean logFull) {
-        resources.backpressure().disk(space, logFull);
-    }
 
-    /** Records the store's {@link io.quorate.core.port.KeyValueStore#compactionBacklog}. */
-    public void compactionBacklog(int percent) {
-        resources.backpressure().compactionBacklog(percent);
-    }
 
     public void pressure(Pressure pressure) {
         context.pressure(pressure);
     }
 
-    /** Whether the disk backlog is so large that appends from other leaders are dropped. */
-    public boolean diskIsBehind() {
-        return resources.backpressure().diskIsBehind();
-    }
 
     /** Runs the timers. */
     public void tick(Now now) {
@@ -480,6 +459,19 @@ public final class WorkerCore {
 
     public ClusterMap map() {
         return context.map();
+    }
+
+    public Checkpoint checkpoint() {
+        return checkpoint;
+    }
+
+    public MemoryLimiter memory() {
+        return memory;
+    }
+
+    /** Takes the state of the disk and the store, and tells whether writes are held back. */
+    public Backpressure backpressure() {
+        return resources.backpressure();
     }
 
     public ReplicaReporter reports() {
@@ -534,25 +526,9 @@ public final class WorkerCore {
         return known;
     }
 
-    /** Limits the memtables to {@code tableBytes}, by backpressure if necessary; returns the totals afterwards. */
-    public ReplicaTotals limitMemory(long tableBytes) {
-        return memory.limit(tableBytes);
-    }
 
-    /** Whether any writes wait, or are rejected, until more has been flushed or committed. */
-    public boolean memoryIsReduced() {
-        return resources.backpressure().memoryIsReduced();
-    }
 
-    /** Drops read caches, oldest first, until about {@code wantedBytes} are free or none is left. */
-    public void evict(long wantedBytes) {
-        memory.evict(wantedBytes);
-    }
 
-    /** Gives up the spare memory that has not been needed since the last call. */
-    public void discardUnusedMemory() {
-        memory.discardUnused();
-    }
 
     /** Estimate of the bytes of all records written since the start. Memory use grows by no more than this does. */
     public long writtenBytes() {

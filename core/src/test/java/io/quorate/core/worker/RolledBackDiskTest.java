@@ -56,7 +56,7 @@ class RolledBackDiskTest {
 
         assertThat(order(new Directive.Fence(0, 2, 0))).noneMatch(Effect.ReplyToController.class::isInstance);
         order(new Directive.Create(1, 1, self));
-        core.disk(DiskSpace.SUFFICIENT, true);
+        core.backpressure().disk(DiskSpace.SUFFICIENT, true);
         for (int number = 1; number <= 3; number++) {
             long checkpoint = number;
             iterate(running -> running.checkpoint(NOW));

@@ -116,7 +116,7 @@ class FullDatabaseTest extends RedisScenario {
     void groupsAreCleanedUpOnAnExhaustedDisk(String command) {
         fillToTwiceTheLimit();
         limits = List.of();
-        cluster.worker("w1").act(core -> core.disk(DiskSpace.EXHAUSTED, false));
+        cluster.worker("w1").act(core -> core.backpressure().disk(DiskSpace.EXHAUSTED, false));
         assertThat(call(1, "XGROUP CREATE s other 0")).startsWith("MISCONF ");
         assertThat(call(1, command)).doesNotContain("MISCONF", "ERR");
     }

@@ -24,7 +24,7 @@ class FullDiskTest extends RedisScenario {
     }
 
     private String callWith(DiskSpace space, String line) {
-        cluster.worker("w1").act(core -> core.disk(space, false));
+        cluster.worker("w1").act(core -> core.backpressure().disk(space, false));
         return call(1, line);
     }
 

@@ -46,7 +46,7 @@ class GarbageCollectorTest extends RedisScenario {
 
     @Test
     void itWorksInStepsOnAFullDiskAndLeavesTheKeyAlone() {
-        cluster.worker("w1").act(core -> core.disk(DiskSpace.EXHAUSTED, false));
+        cluster.worker("w1").act(core -> core.backpressure().disk(DiskSpace.EXHAUSTED, false));
         assertThat(call(1, TRIM)).isEqualTo("OK");
         pass(1);
         assertThat(storedPages("w1")).hasSizeBetween(500, 1_800);

@@ -252,7 +252,7 @@ class RedisEvaluatorTest {
     @Test
     void aFullDiskRejectsValuesButNotDeletes() {
         call("SET a 1");
-        cluster.worker("w1").act(core -> core.disk(DiskSpace.LOW, false));
+        cluster.worker("w1").act(core -> core.backpressure().disk(DiskSpace.LOW, false));
         assertThat(call("SET b 1", "DEL a"))
                 .satisfiesExactly(
                         full -> assertThat(full).startsWith("MISCONF"),

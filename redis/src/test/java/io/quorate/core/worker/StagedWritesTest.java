@@ -95,7 +95,7 @@ class StagedWritesTest extends RedisScenario {
         run("settle", "checkpoint w1");
         assertThat(pagesOf(cluster.worker("w1"))).isNotEmpty();
 
-        cluster.worker("w1").act(core -> core.disk(DiskSpace.LOW, false));
+        cluster.worker("w1").act(core -> core.backpressure().disk(DiskSpace.LOW, false));
         awaitReply();
 
         assertThat(replies()).contains("nearly full");
@@ -165,7 +165,7 @@ class StagedWritesTest extends RedisScenario {
         sendUntilLogged(NEW_LIST, 1);
         run("settle");
         long unflushedBytes =
-                ask(this, "w1", core -> core.limitMemory(Long.MAX_VALUE).unflushedBytes());
+                ask(this, "w1", core -> core.memory().limit(Long.MAX_VALUE).unflushedBytes());
         String limit = "limit w1 " + unflushedBytes * 3 / 2;
         long paused = lastIndex("w1");
 

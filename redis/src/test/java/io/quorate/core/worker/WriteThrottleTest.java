@@ -28,7 +28,7 @@ class WriteThrottleTest extends RedisScenario {
         assertThat(millisToSet("v".repeat(1_000))).isZero();
         cluster.worker("w1")
                 .act(core ->
-                        assertThat(core.limitMemory(1 << 30).throttledWrites()).isOne());
+                        assertThat(core.memory().limit(1 << 30).throttledWrites()).isOne());
     }
 
     @Test
@@ -36,7 +36,7 @@ class WriteThrottleTest extends RedisScenario {
         millisToSet(LARGE);
         cluster.worker("w1")
                 .act(core -> assertThat(
-                                core.limitMemory(2 * core.limitMemory(1 << 30).unflushedBytes())
+                                core.memory().limit(2 * core.memory().limit(1 << 30).unflushedBytes())
                                         .backlogPercent())
                         .isBetween(39, 41));
 
@@ -114,7 +114,7 @@ class WriteThrottleTest extends RedisScenario {
     }
 
     private void backlog(String worker, int percent) {
-        cluster.worker(worker).act(core -> core.compactionBacklog(percent));
+        cluster.worker(worker).act(core -> core.backpressure().compactionBacklog(percent));
     }
 
     private int millisToSet(String value) {

@@ -269,8 +269,8 @@ public final class Coverage {
             case FENCE_AWAITS_LEASE -> replica.awaitsPromise();
             case TRANSACTION_OPEN -> replica.leads() && replica.hasOpenTransaction();
             case LOADING -> replica.isLoading();
-            case CHECKPOINT -> core.isCheckpointRunning();
-            case DISK_BEHIND -> core.diskIsBehind();
+            case CHECKPOINT -> core.checkpoint().isRunning();
+            case DISK_BEHIND -> core.backpressure().diskIsBehind();
             case SENDING_SNAPSHOT -> replica.isSending();
             case CATCHING_UP -> replica.isCatchingUp();
             case RECEIVING_SNAPSHOT -> replica.isReceiving();

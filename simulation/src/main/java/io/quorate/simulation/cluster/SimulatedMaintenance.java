@@ -58,7 +58,7 @@ final class SimulatedMaintenance {
                 worker.submit(core -> core.checkpoint(worker.now()));
             }
             if (++checks % CHECKS_PER_EVICTION == 0) {
-                worker.submit(core -> core.evict(1));
+                worker.submit(core -> core.memory().evict(1));
             }
             if (cluster.has(Feature.WRITE_THROTTLE) && (worker.diskIsSlow() || wasBehind)) {
                 worker.submit(this::reportBacklog);
@@ -70,23 +70,23 @@ final class SimulatedMaintenance {
     /** The store of a slow disk falls behind, so that writes are throttled and memory runs out. */
     private void reportBacklog(WorkerCore core) {
         boolean isBehind = worker.diskIsSlow();
-        core.compactionBacklog(isBehind ? 100 : 0);
-        if (core.limitMemory(isBehind ? SCARCE_BYTES : AMPLE_BYTES).throttledWrites() > 0) {
+        core.backpressure().compactionBacklog(isBehind ? 100 : 0);
+        if (core.memory().limit(isBehind ? SCARCE_BYTES : AMPLE_BYTES).throttledWrites() > 0) {
             cluster.coverage().record(Coverage.RareEvent.WRITE_THROTTLED);
             cluster.coverage().used(Feature.WRITE_THROTTLE);
         }
-        if (core.memoryIsReduced()) {
+        if (core.backpressure().memoryIsReduced()) {
             cluster.coverage().record(Coverage.RareEvent.MEMORY_REDUCED);
             cluster.coverage().used(Feature.WRITE_THROTTLE);
             core.checkpoint(worker.now());
         }
-        wasBehind = isBehind || core.memoryIsReduced();
+        wasBehind = isBehind || core.backpressure().memoryIsReduced();
     }
 
     private void reportDiskState() {
         boolean low = diskIsFull || (diskWasFull && cluster.hasBug(InjectedBug.FULL_FOR_GOOD));
         boolean logIsFull = worker.disk().logRecords() > MAX_RECORDS;
         isLogFull = logIsFull;
-        worker.submit(core -> core.disk(low ? DiskSpace.LOW : DiskSpace.SUFFICIENT, logIsFull));
+        worker.submit(core -> core.backpressure().disk(low ? DiskSpace.LOW : DiskSpace.SUFFICIENT, logIsFull));
     }
 }

@@ -475,11 +475,11 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
             return;
         }
         iterations++;
-        boolean hadBacklog = running.diskIsBehind() || maintenance.isLogFull();
+        boolean hadBacklog = running.backpressure().diskIsBehind() || maintenance.isLogFull();
         inputs.forEach(input -> input.accept(running));
         connections().flush();
         List<Effect> effects = running.endIteration(now());
-        backlogNanos = hadBacklog || running.diskIsBehind() ? cluster.time.nanos() : backlogNanos;
+        backlogNanos = hadBacklog || running.backpressure().diskIsBehind() ? cluster.time.nanos() : backlogNanos;
         cluster.observer().onIterationEnd(this, running);
         effects.forEach(effect -> execute(effect));
         if (connections().hasUnsent()) {

@@ -29,6 +29,7 @@ public final class Backpressure {
         this.maxBacklogBytes = maxBacklogBytes;
     }
 
+    /** @param isLogFull the shared log is too long, so client writes are rejected until it is truncated */
     public void disk(DiskSpace space, boolean isLogFull) {
         diskSpace = space;
         logFull = isLogFull;
@@ -42,6 +43,7 @@ public final class Backpressure {
         flushPercent = percent;
     }
 
+    /** Records the store's {@link io.quorate.core.port.KeyValueStore#compactionBacklog}. */
     public void compactionBacklog(int percent) {
         compactionPercent = percent;
     }

@@ -128,7 +128,7 @@ final class ResourceMonitor {
     void checkGrowth() {
         long grown = loop.core().writtenBytes() - writtenBytes;
         boolean isFilling =
-                grown > flushBytes() / CHECKS_PER_FLUSH || loop.core().memoryIsReduced();
+                grown > flushBytes() / CHECKS_PER_FLUSH || loop.core().backpressure().memoryIsReduced();
         if (store.takeAwaited() || isFilling) {
             publish(gauge.awaited());
         }
@@ -177,8 +177,8 @@ final class ResourceMonitor {
         boolean full =
                 !disk.log().hasCapacity() || logBytes() > options.config().logMaxBytes();
         loop.input(core -> {
-            core.disk(space, full);
-            core.compactionBacklog(disk.store().compactionBacklog());
+            core.backpressure().disk(space, full);
+            core.backpressure().compactionBacklog(disk.store().compactionBacklog());
         });
     }
 
@@ -206,19 +206,19 @@ final class ResourceMonitor {
         if (effects != countedEffects || ++checksSinceCount >= MAX_CHECKS_PER_COUNT) {
             countedEffects = effects;
             checksSinceCount = 0;
-            totals = loop.core().limitMemory(options.memory().tableBytes());
-            loop.core().evict(totals.tableBytes() - options.memory().cacheBytes());
+            totals = loop.core().memory().limit(options.memory().tableBytes());
+            loop.core().memory().evict(totals.tableBytes() - options.memory().cacheBytes());
             writtenBytes = loop.core().writtenBytes();
             if (System.nanoTime() - discardNanos > UNUSED_MEMORY_NANOS) {
                 discardNanos = System.nanoTime();
-                loop.core().discardUnusedMemory();
+                loop.core().memory().discardUnused();
             }
         }
     }
 
     /** An input while a checkpoint runs would cause another iteration and check, and so a busy loop. */
     private void checkSizes() {
-        if (!loop.core().canStartCheckpoint()) {
+        if (!loop.core().checkpoint().canStart()) {
             return;
         }
         if (compaction == Compaction.FLUSHING) {
@@ -295,7 +295,7 @@ final class ResourceMonitor {
             publish(gauge.awaited());
             core.checkpoint(loop.now());
         });
-        await(() -> !loop.core().isCheckpointRunning(), limitNanos);
+        await(() -> !loop.core().checkpoint().isRunning(), limitNanos);
     }
 
     private void await(BooleanSupplier condition, long limitNanos) {
