@@ -1,4 +1,5 @@
 package io.quorate.storage.log;
+import io.quorate.storage.log.disk.SegmentFile;
 
 import io.quorate.storage.log.SegmentReader.ReadWindow;
 import io.quorate.storage.log.block.BlockHeader;
@@ -22,7 +23,6 @@ final class SegmentChain {
     private final RecordVisitor visitor;
     private final List<Start> starts;
     private final long logId;
-    private final LogTail tail;
     private final List<SegmentInfo> retained = new ArrayList<>();
     private final List<Long> superseded = new ArrayList<>();
 
@@ -34,6 +34,9 @@ final class SegmentChain {
 
     private @Nullable BlockLocation lastRead;
 
+    /** The header of a block that was written after the missing block was durable. */
+    private @Nullable BlockHeader proof;
+
     SegmentChain(LogFiles files, ReadWindow window, RecordVisitor visitor, List<Start> starts) {
         this.files = files;
         this.window = window;
@@ -43,7 +46,6 @@ final class SegmentChain {
         logId = first.logId();
         nextNumber = first.number();
         nextSequence = first.firstSequence();
-        tail = new LogTail(logId);
     }
 
     /** The last record that has been read. */
@@ -66,11 +68,10 @@ final class SegmentChain {
         }
         for (Start start : unused) {
             try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
-                tail.examine(segment, 0, nextNumber);
+                examineTail(segment, 0);
             }
         }
         BlockLocation last = Objects.requireNonNull(lastRead);
-        BlockHeader proof = tail.proof();
         if (proof != null) {
             long end = last.offset() + last.header().blockBytes();
             return ScanResult.corrupt(
@@ -96,7 +97,7 @@ final class SegmentChain {
         try (SegmentReader segment = new SegmentReader(files, start.segmentId(), window)) {
             long end = readBlocks(segment, start.segmentId(), before);
             if (following == null) {
-                tail.examine(segment, end, nextNumber);
+                examineTail(segment, end);
             } else if (nextNumber < before) {
                 return gap(start, end, firstBlock(following));
             }
@@ -129,6 +130,21 @@ final class SegmentChain {
             offset += header.blockBytes();
         }
         return offset;
+    }
+
+    /**
+     * Examines the bytes after the last valid block, to distinguish a torn write from corruption. A block is written only
+     * after the previous one is durable, so a later header that records the missing block as durable proves corruption.
+     * Without such a header the missing block is treated as a torn write that was never acknowledged. A header counts even
+     * if its payload is lost.
+     */
+    private void examineTail(SegmentReader segment, long fromOffset) throws IOException {
+        for (long at = fromOffset; !segment.endsBefore(at); at += SegmentFile.ALIGNMENT_BYTES) {
+            BlockHeader header = segment.header(at);
+            if (header != null && header.logId() == logId && header.durableNumber() >= nextNumber) {
+                proof = header;
+            }
+        }
     }
 
     private ScanResult.Unusable gap(Start start, long offset, BlockHeader later) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>Invariants: sequence numbers have no gaps, even across restarts. A block is written only after the previous one is
- * durable, so a crash can tear only the last block and any other invalid block is corruption ({@link LogTail}). A
+ * durable, so a crash can tear only the last block and any other invalid block is corruption ({@link SegmentChain}). A
  * failed block write or sync is never retried; it fails the log permanently.
  *
  * <p>{@link LogOpener} recovers a log. Only {@link #append} is confined to one thread.
