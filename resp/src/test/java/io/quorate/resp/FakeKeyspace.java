@@ -1,4 +1,5 @@
 package io.quorate.resp;
+import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
@@ -358,11 +359,11 @@ final class FakeKeyspace implements WorkerService {
                 .matching(scan.pattern())
                 .page(
                         request,
-                        (from, limit) -> records.tailMap(from, true).entrySet().stream()
+                        (prefix, from, limit) -> RecordChunk.of(prefix, records.tailMap(from, true).entrySet().stream()
                                 .filter(each -> partitioning.of(each.getKey()) == request.partition())
                                 .limit(limit)
                                 .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
-                                .toList());
+                                .toList()));
         scanned += page.count();
         ReadOutcome.Served served =
                 new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(3, index));

@@ -1,4 +1,5 @@
 package io.quorate.core.worker;
+import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -227,7 +228,7 @@ final class ScenarioWorker {
 
     private void scan(Effect.Scan scan) {
         ScannedPage page =
-                scan.memory().page(scan.request(), (from, limit) -> disk.recordsFrom(scan.partition(), from, limit));
+                scan.memory().page(scan.request(), (within, from, limit) -> RecordChunk.of(within, disk.recordsFrom(scan.partition(), from, limit)));
         act(running -> running.scanned(scan.partition(), scan.readId(), page, now()));
     }
 

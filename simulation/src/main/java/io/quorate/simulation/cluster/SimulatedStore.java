@@ -1,4 +1,5 @@
 package io.quorate.simulation.cluster;
+import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -84,8 +85,7 @@ final class SimulatedStore {
             ScannedPage page = scan.memory()
                     .page(
                             scan.request(),
-                            (from, limit) ->
-                                    worker.disk().recordsFrom(scan.partition(), from, Math.min(limit, SCAN_BATCH)));
+                            (prefix, from, limit) -> RecordChunk.of(prefix, worker.disk().recordsFrom(scan.partition(), from, Math.min(limit, SCAN_BATCH))));
             worker.submit(core -> core.scanned(scan.partition(), scan.readId(), page, worker.now()));
         });
     }

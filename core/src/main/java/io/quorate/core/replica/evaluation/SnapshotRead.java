@@ -1,4 +1,5 @@
 package io.quorate.core.replica.evaluation;
+import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
@@ -94,7 +95,7 @@ public final class SnapshotRead implements LongTask {
                 Integer.parseInt(list.keyword(3)),
                 Integer.parseInt(list.keyword(4)),
                 ScanDetail.VALUES);
-        ScannedPage page = MemoryRange.empty(start.logTimeMillis()).page(scan, host.store()::recordsFrom);
+        ScannedPage page = MemoryRange.empty(start.logTimeMillis()).page(scan, (prefix, from, limit) -> RecordChunk.of(prefix, host.store().recordsFrom(from, limit)));
         List<KeyedRecord> records = new ArrayList<>();
         for (long bytes = 0; records.size() < page.records().size() && bytes < scan.maxBytes(); ) {
             KeyedRecord listed = start.clockOffset().toWallTime(page.records().get(records.size()));

@@ -32,14 +32,6 @@ public final class MemoryRange {
 
     private static final int MAX_CHUNK = 1_024;
 
-    /** The store, as a scan reads it. */
-    public interface Stored {
-        /**
-         * At most {@code limit} records in ascending order, from the first key not less than {@code from}; empty only
-         * at the end.
-         */
-        List<KeyedRecord> recordsFrom(Bytes from, int limit);
-    }
 
     /** A store that may end a chunk among deleted records; see {@link io.quorate.core.port.KeyValueStore#scan}. */
     public interface Scannable {
@@ -126,11 +118,6 @@ public final class MemoryRange {
             }
         }
         return false;
-    }
-
-    /** Reads a page from a store that crosses any number of deleted records. */
-    public ScannedPage page(ScanRequest request, Stored stored) {
-        return page(request, (prefix, from, limit) -> RecordChunk.of(prefix, stored.recordsFrom(from, limit)));
     }
 
     /** Reads a page, by merging the memtables and the store. The range must cover the request. */

@@ -1,4 +1,5 @@
 package io.quorate.core.replica.table;
+import io.quorate.core.port.RecordChunk;
 
 import static io.quorate.core.replica.Entries.changing;
 import static io.quorate.core.replica.Entries.delete;
@@ -72,7 +73,7 @@ final class KeyTableTest {
         assertThat(lookup("c")).isEqualTo(ABSENT);
         assertThat(table.unflushedBytes()).isGreaterThan(2L * large.length());
         var request = new ScanRequest(0, Bytes.EMPTY, Bytes.EMPTY, 10, ScanRequest.MAX_BYTES, ScanDetail.VALUES);
-        ScannedPage active = table.range(Bytes.EMPTY, Bytes.EMPTY, 10).page(request, (_, _) -> List.of());
+        ScannedPage active = table.range(Bytes.EMPTY, Bytes.EMPTY, 10).page(request, (_, _, _) -> RecordChunk.END);
         assertThat(table.freeze().sorted())
                 .extracting(StoredChange::record)
                 .containsExactly(
@@ -80,7 +81,7 @@ final class KeyTableTest {
                         Optional.of(record("small")),
                         Optional.empty(),
                         Optional.of(record(large + "d")));
-        assertThat(table.range(Bytes.EMPTY, Bytes.EMPTY, 10).page(request, (_, _) -> List.of()))
+        assertThat(table.range(Bytes.EMPTY, Bytes.EMPTY, 10).page(request, (_, _, _) -> RecordChunk.END))
                 .isEqualTo(active);
     }
 

@@ -1,4 +1,5 @@
 package io.quorate.node.wiring.store;
+import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -46,7 +47,7 @@ public final class KeyListing {
                     query.limit() - found,
                     ScanRequest.MAX_BYTES,
                     ScanDetail.KEYS);
-            ScannedPage page = range.page(request, (start, limit) -> store.recordsFrom(partition, start, limit));
+            ScannedPage page = range.page(request, (within, start, limit) -> RecordChunk.of(within, store.recordsFrom(partition, start, limit)));
             page.records().stream().map(KeyedRecord::key).forEach(keys::add);
             found += page.count();
             from = page.next();
