@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
     private static final List<String> MISSING_IN_SCRIPTS =
             List.of("ASKING", "CLUSTER", "COMMANDLOG", "FLUSHALL", "FLUSHDB", "MIGRATE", "SLOWLOG", "SWAPDB");
 
-    private static final Scope NO_SCOPE = new Scope("", Permissions.ALL, Map.of(), _ -> false);
+    private static final Scope NO_SCOPE = new Scope("", Permissions.ALL, Map.of(), _ -> false, OptionalInt.empty());
 
     private final Keyspace keyspace;
     private Scope scope = NO_SCOPE;

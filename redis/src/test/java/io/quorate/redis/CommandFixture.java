@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,7 +75,8 @@ public final class CommandFixture {
     }
 
     public Reply run(AtomicCommand command) {
-        return new Interpreter(keyspace).run(command, new CommandEngine.Scope("", permissions, Map.of(), _ -> true));
+        return new Interpreter(keyspace)
+                .run(command, new CommandEngine.Scope("", permissions, Map.of(), _ -> true, OptionalInt.empty()));
     }
 
     public int changedPages() {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -88,7 +89,7 @@ public final class PartitionFixture implements PartitionView, Budget.Allowance {
         keyspace.begin(
                 new Keyspace.Context(database, 0, maxValueBytes, KeyspaceEvents.NONE, environment), this, budget);
         Reply reply = new Interpreter(keyspace)
-                .run(command, new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true));
+                .run(command, new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty()));
         keyspace.changes().complete(this, KeyspaceEvents.NONE, budget);
         budget.retain(countsEncodedChanges ? keyspace.budget().changedBytes() : 0);
         if (budget.isExceeded()) {

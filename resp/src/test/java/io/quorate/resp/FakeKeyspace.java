@@ -1,5 +1,4 @@
 package io.quorate.resp;
-import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
@@ -31,6 +30,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.KeyTally;
+import io.quorate.core.port.RecordChunk;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
@@ -65,6 +65,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -260,7 +261,7 @@ final class FakeKeyspace implements WorkerService {
                         script.sha1(),
                         FakeConnection.SCRIPTS.find(script.sha1()).orElseThrow()));
         var scope = new CommandEngine.Scope(
-                "", Permissions.ALL, programs, key -> partitioning.of(key) == request.partition());
+                "", Permissions.ALL, programs, key -> partitioning.of(key) == request.partition(), OptionalInt.empty());
         List<Reply> replies = new ArrayList<>();
         long before = index;
         long publishedIndex = 0;
@@ -359,11 +360,13 @@ final class FakeKeyspace implements WorkerService {
                 .matching(scan.pattern())
                 .page(
                         request,
-                        (prefix, from, limit) -> RecordChunk.of(prefix, records.tailMap(from, true).entrySet().stream()
-                                .filter(each -> partitioning.of(each.getKey()) == request.partition())
-                                .limit(limit)
-                                .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
-                                .toList()));
+                        (prefix, from, limit) -> RecordChunk.of(
+                                prefix,
+                                records.tailMap(from, true).entrySet().stream()
+                                        .filter(each -> partitioning.of(each.getKey()) == request.partition())
+                                        .limit(limit)
+                                        .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
+                                        .toList()));
         scanned += page.count();
         ReadOutcome.Served served =
                 new ReadOutcome.Served("w1", "leader", Consistency.LINEARIZABLE, new Revision(3, index));

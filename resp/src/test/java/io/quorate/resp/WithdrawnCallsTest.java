@@ -1,5 +1,4 @@
 package io.quorate.resp;
-import java.util.OptionalInt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +22,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,7 +118,8 @@ class WithdrawnCallsTest {
     @Test
     void theSourceOfAScriptDoesNotFillTheSendWindow() {
         callbacks.remove().accept(new RedisOutcome.Unknown());
-        var script = new RedisBatch.Script(Bytes.utf8("0".repeat(40)), Optional.of(Bytes.wrap(new byte[100_000])), OptionalInt.empty());
+        var script = new RedisBatch.Script(
+                Bytes.utf8("0".repeat(40)), Optional.of(Bytes.wrap(new byte[100_000])), OptionalInt.empty());
         staying.send(List.of(script), Collections.nCopies(1_000, "x").toArray(String[]::new));
         flushes.forEach(Runnable::run);
         assertThat(batches.getLast().atomicCommands()).hasSizeGreaterThan(980);

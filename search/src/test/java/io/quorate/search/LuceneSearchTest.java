@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -199,7 +200,7 @@ class LuceneSearchTest {
     }
 
     private static Optional<Reply> query(SearchEngine.View view, Keys keys, String line) {
-        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true);
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty());
         return view.open(keys, UNLIMITED)
                 .query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), List.of())
                 .map(reply -> reply instanceof Reply.Versioned both ? both.resp2() : reply);
@@ -392,7 +393,7 @@ class LuceneSearchTest {
         write(KEYS);
         define("$.color AS color TAG");
         SearchEngine.View view = build();
-        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true);
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty());
         var query = new SearchEngine.Query(DATABASE, command("FT.SEARCH index *"), scope, true, false);
         for (Throwable failure : List.of(new OutOfMemoryError(), new IllegalArgumentException())) {
             var failing = (SearchEngine.Snapshot) Proxy.newProxyInstance(
@@ -510,7 +511,7 @@ class LuceneSearchTest {
                     return method.invoke(UNLIMITED, arguments);
                 });
         SearchEngine.Session session = view.open(new Keys(records, nowMillis, () -> {}), allowance);
-        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true);
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty());
         for (int round = 0; round < 50; round++) {
             write(10);
             if (round == 40) {

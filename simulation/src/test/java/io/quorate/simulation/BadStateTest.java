@@ -284,8 +284,8 @@ class BadStateTest {
     void aSequenceNumberExecutedTwiceIsDetected() {
         CommittedLog log = new CommittedLog(0);
         Bytes id = SystemKeys.ofSession(new Revision(1, 1));
-        IdempotencyRecord outcome =
-                new IdempotencyRecord(0, IdempotencyRecord.Status.APPLIED, new Revision(1, 2), 0, false, Optional.empty());
+        IdempotencyRecord outcome = new IdempotencyRecord(
+                0, IdempotencyRecord.Status.APPLIED, new Revision(1, 2), 0, false, Optional.empty());
         SessionState committed = SessionState.NEW.with(1, outcome);
         log.applied(entry(1, new Change.RecordOutcome(id, session(1, SessionState.NEW))), "w1");
         log.applied(entry(2, new Change.PutSystem(id, session(2, committed))), "w1");

@@ -24,7 +24,6 @@ public record RestorePoint(
         positions = List.copyOf(positions);
     }
 
-
     /** Whether both restore the same keys and settings. */
     public boolean hasStateOf(RestorePoint other) {
         return positions.equals(other.positions) && redis.equals(other.redis);

@@ -23,17 +23,6 @@ public record ReplicaMeta(
         long logTimeMillis,
         ClockOffset clockOffset,
         int idempotencyRecords) {
-    /** The meta record of a replica without a clock offset. */
-    public ReplicaMeta(
-            int partition,
-            int generation,
-            boolean present,
-            long term,
-            LogPosition applied,
-            long logTimeMillis,
-            int idempotencyRecords) {
-        this(partition, generation, present, term, applied, logTimeMillis, ClockOffset.NONE, idempotencyRecords);
-    }
 
     /** This record with another clock offset. */
     public ReplicaMeta with(ClockOffset offset) {
@@ -43,6 +32,6 @@ public record ReplicaMeta(
 
     /** Returns the tombstone of a dropped replica, which retains its term. */
     public static ReplicaMeta dropped(int partition, int generation, long term) {
-        return new ReplicaMeta(partition, generation, false, term, LogPosition.START, 0, 0);
+        return new ReplicaMeta(partition, generation, false, term, LogPosition.START, 0, ClockOffset.NONE, 0);
     }
 }

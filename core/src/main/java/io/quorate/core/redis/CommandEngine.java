@@ -67,13 +67,6 @@ public interface CommandEngine {
             Map<Bytes, ScriptEngine.Program> programs,
             Predicate<Bytes> isInPartition,
             OptionalInt firstDatabase) {
-        public Scope(
-                String user,
-                Permissions permissions,
-                Map<Bytes, ScriptEngine.Program> programs,
-                Predicate<Bytes> isInPartition) {
-            this(user, permissions, programs, isInPartition, OptionalInt.empty());
-        }
 
         /** Translates the number of a database in a script. */
         public int storedDatabase(int number) {
@@ -103,7 +96,8 @@ public interface CommandEngine {
     }
 
     /** Returns null for a command that is unknown, or one of the {@link InternalCommands}. It does not allocate. */
-    @Nullable Signature signature(Arguments command);
+    @Nullable
+    Signature signature(Arguments command);
 
     /** Returns empty if the command does not wait, or if its timeout is invalid. */
     Optional<BlockingCommand> blocking(Arguments command);

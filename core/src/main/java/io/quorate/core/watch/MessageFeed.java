@@ -102,7 +102,6 @@ public final class MessageFeed {
     private int delivering;
     private Optional<String> gap = Optional.empty();
 
-
     /** @param leaders the worker that leads a partition, if it is known. Otherwise each sync reads its end. */
     public MessageFeed(int partitions, IntFunction<Optional<String>> leaders) {
         this.leaders = leaders;

@@ -73,9 +73,6 @@ public final class BackupCodecV1 {
         return file.field(rest, whole -> whole);
     });
 
-
-
-
     private static final Codec<BackupPlan> PLAN = record(f -> new BackupPlan(
             f.field(TEXT, BackupPlan::target),
             f.field(LONG, BackupPlan::everyMillis),

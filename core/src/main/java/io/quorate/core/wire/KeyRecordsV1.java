@@ -1,11 +1,10 @@
 package io.quorate.core.wire;
-import java.util.stream.IntStream;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import java.util.Iterator;
-import java.util.NoSuchElementException;
+import java.util.stream.IntStream;
 
 /** Encodes a snapshot chunk: {@code version:u8 count:fixed32 (space:u8 key record)...}. */
 public final class KeyRecordsV1 {
@@ -83,15 +82,17 @@ public final class KeyRecordsV1 {
         if (count == 0) {
             reader.end();
         }
-        return IntStream.range(0, count).mapToObj(index -> readPair(reader, index == count - 1)).iterator();
+        return IntStream.range(0, count)
+                .mapToObj(index -> readPair(reader, index == count - 1))
+                .iterator();
     }
 
     private static KeyRecord readPair(ByteReader reader, boolean isLast) {
-        KeyRecord pair = new KeyRecord(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader), RecordCodecV1.read(reader));
+        KeyRecord pair =
+                new KeyRecord(KeyCodecV1.readSpace(reader), KeyCodecV1.read(reader), RecordCodecV1.read(reader));
         if (isLast) {
             reader.end();
         }
         return pair;
     }
-
 }

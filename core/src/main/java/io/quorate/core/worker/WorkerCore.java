@@ -1,5 +1,4 @@
 package io.quorate.core.worker;
-import io.quorate.core.replica.resource.Backpressure;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -31,7 +30,7 @@ import io.quorate.core.replica.context.MutableContext;
 import io.quorate.core.replica.index.IndexUpdate;
 import io.quorate.core.replica.index.ReplicaIndexes;
 import io.quorate.core.replica.lead.Leader;
-import io.quorate.core.replica.resource.DiskSpace;
+import io.quorate.core.replica.resource.Backpressure;
 import io.quorate.core.replica.resource.WorkerResources;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.rules.Rules;
@@ -400,20 +399,15 @@ public final class WorkerCore {
         checkpoint.start();
     }
 
-
-
     /** The store was synced for a checkpoint. */
     public void storeSynced(long number, Now now) {
         context.at(now);
         checkpoint.synced(number);
     }
 
-
-
     public void pressure(Pressure pressure) {
         context.pressure(pressure);
     }
-
 
     /** Runs the timers. */
     public void tick(Now now) {
@@ -525,10 +519,6 @@ public final class WorkerCore {
                         known.put(replica.partition, replica.replica().table().range(prefix, from, limit)));
         return known;
     }
-
-
-
-
 
     /** Estimate of the bytes of all records written since the start. Memory use grows by no more than this does. */
     public long writtenBytes() {

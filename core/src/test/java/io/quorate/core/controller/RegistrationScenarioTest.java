@@ -1,10 +1,10 @@
 package io.quorate.core.controller;
-import io.quorate.core.controller.state.ControllerRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.output.ControllerEffect;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.DefaultSettings;
 import io.quorate.core.controller.state.MetadataCodec;

@@ -1,8 +1,8 @@
 package io.quorate.core.controller;
-import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that partitions have no leader while a restore replaces their state. */
 class RestoreScenarioTest {
-    private static final RestorePoint RESTORE_POINT =
-            new RestorePoint(0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)), Partitioner.SHA256, Optional.empty());
+    private static final RestorePoint RESTORE_POINT = new RestorePoint(
+            0, 0, List.of(new LogPosition(90, 5), new LogPosition(3, 700)), Partitioner.SHA256, Optional.empty());
 
     private final TestCluster cluster = TestCluster.of(2, 4, 3, 2).upgraded();
     private final Restore checking =
@@ -84,7 +84,8 @@ class RestoreScenarioTest {
     }
 
     private static long restored(long termOfBackup, long wallMillis) {
-        RestorePoint restorePoint = new RestorePoint(0, 0, List.of(new LogPosition(termOfBackup, 5)), Partitioner.SHA256, Optional.empty());
+        RestorePoint restorePoint =
+                new RestorePoint(0, 0, List.of(new LogPosition(termOfBackup, 5)), Partitioner.SHA256, Optional.empty());
         return Restore.of("/b", new RestorePoint.Location("", 0), restorePoint, 1, Optional.empty(), wallMillis)
                 .position()
                 .term();

@@ -1,5 +1,4 @@
 package io.quorate.core.controller;
-import io.quorate.core.controller.state.ControllerRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Grant;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.SalvageRecord;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.HeartbeatResponse.Rejected;

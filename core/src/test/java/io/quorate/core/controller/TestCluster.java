@@ -1,5 +1,4 @@
 package io.quorate.core.controller;
-import io.quorate.core.controller.state.ControllerRules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,7 @@ import io.quorate.core.controller.MetadataLog.ProposalOutcome;
 import io.quorate.core.controller.liveness.Link;
 import io.quorate.core.controller.output.ControllerEffect;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.ControllerSettings;
 import io.quorate.core.controller.state.ElectedLeader;
 import io.quorate.core.controller.state.MetadataCodec;

@@ -25,7 +25,8 @@ class IdempotencyRecordCodecV1Test {
 
     @Test
     void anOutcomeWithoutAResultTakesFewBytes() {
-        IdempotencyRecord without = new IdempotencyRecord(-1, Status.APPLIED, Samples.REVISION, 0, true, Optional.empty());
+        IdempotencyRecord without =
+                new IdempotencyRecord(-1, Status.APPLIED, Samples.REVISION, 0, true, Optional.empty());
         assertThat(IdempotencyRecordCodecV1.encode(without).length()).isLessThanOrEqualTo(13);
     }
 }

@@ -49,7 +49,8 @@ final class RandomLog {
         return new IdempotencyRecord(
                 values.anyLong(),
                 values.oneOf(IdempotencyRecord.Status.values()),
-                values.revision(), 0,
+                values.revision(),
+                0,
                 values.anyBoolean(),
                 values.anyBoolean() ? Optional.empty() : Optional.of(values.bytes(30)));
     }

@@ -126,7 +126,8 @@ final class Samples {
         samples.put(
                 "not-an-integer",
                 new IdempotencyRecord(7, Status.NOT_AN_INTEGER, Revision.NONE, 0, true, Optional.empty()));
-        samples.put("result", new IdempotencyRecord(7, Status.APPLIED, REVISION, 0, true, Optional.of(Bytes.utf8("-42"))));
+        samples.put(
+                "result", new IdempotencyRecord(7, Status.APPLIED, REVISION, 0, true, Optional.of(Bytes.utf8("-42"))));
         samples.put(
                 "result-empty", new IdempotencyRecord(7, Status.APPLIED, REVISION, 0, false, Optional.of(Bytes.EMPTY)));
         return samples;

@@ -1,8 +1,8 @@
 package io.quorate.core.worker;
-import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Partitioner;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
@@ -78,7 +78,12 @@ class ReplicaBackupServiceTest {
     @Test
     void anUnappliedKeyBlocksARestore() {
         Restore restore = Restore.of(
-                "", new RestorePoint.Location("", 0), new RestorePoint(0, 0, List.of(), Partitioner.SHA256, Optional.empty()), 1, Optional.empty(), 0);
+                "",
+                new RestorePoint.Location("", 0),
+                new RestorePoint(0, 0, List.of(), Partitioner.SHA256, Optional.empty()),
+                1,
+                Optional.empty(),
+                0);
         List<Boolean> inTheWay = new ArrayList<>();
         Consumer<WorkerCore> look =
                 core -> inTheWay.add(core.backup(cluster.now()).logConflictsWith(restore, ScenarioCluster.PARTITION));

@@ -1,11 +1,11 @@
 package io.quorate.core.worker;
-import io.quorate.core.port.StoreView;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
+import io.quorate.core.port.StoreView;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.context.LongTask;

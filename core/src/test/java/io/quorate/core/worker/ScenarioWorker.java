@@ -1,5 +1,4 @@
 package io.quorate.core.worker;
-import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
@@ -12,6 +11,7 @@ import io.quorate.core.message.Message;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.port.RecordChunk;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.context.Effect;
@@ -227,8 +227,11 @@ final class ScenarioWorker {
     }
 
     private void scan(Effect.Scan scan) {
-        ScannedPage page =
-                scan.memory().page(scan.request(), (within, from, limit) -> RecordChunk.of(within, disk.recordsFrom(scan.partition(), from, limit)));
+        ScannedPage page = scan.memory()
+                .page(
+                        scan.request(),
+                        (within, from, limit) ->
+                                RecordChunk.of(within, disk.recordsFrom(scan.partition(), from, limit)));
         act(running -> running.scanned(scan.partition(), scan.readId(), page, now()));
     }
 

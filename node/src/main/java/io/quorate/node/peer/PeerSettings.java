@@ -48,7 +48,6 @@ public record PeerSettings(
         return standard(PeerLimits.MAX_QUEUED_BYTES, false);
     }
 
-
     /**
      * The production settings with a smaller send queue.
      *
@@ -57,7 +56,8 @@ public record PeerSettings(
      */
     public static PeerSettings standard(long maxQueuedBytes, boolean isEager) {
         return new PeerSettings(
-                MIN_BACKOFF_MILLIS, isEager ? EAGER_BACKOFF_MILLIS : MAX_BACKOFF_MILLIS,
+                MIN_BACKOFF_MILLIS,
+                isEager ? EAGER_BACKOFF_MILLIS : MAX_BACKOFF_MILLIS,
                 TICK_MILLIS,
                 PING_AFTER_TICKS,
                 READ_TIMEOUT_TICKS,

@@ -8,6 +8,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.pacing.Pressure;
 import io.quorate.core.port.KeyValueStore;
@@ -37,7 +38,7 @@ class ScrubberTest {
             Bytes key = Bytes.utf8("p%d-%02d".formatted(partition, i));
             changes.add(new StoredChange(Space.KEYS, key, Optional.of(record)));
         }
-        store.write(new ReplicaMeta(partition, 0, true, 1, new LogPosition(1, 1), 0, 0), changes);
+        store.write(new ReplicaMeta(partition, 0, true, 1, new LogPosition(1, 1), 0, ClockOffset.NONE, 0), changes);
     }
 
     @Test

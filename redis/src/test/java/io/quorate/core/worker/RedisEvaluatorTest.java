@@ -1,5 +1,4 @@
 package io.quorate.core.worker;
-import java.util.OptionalInt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +21,7 @@ import io.quorate.redis.LeaderCommands;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -404,8 +404,9 @@ class RedisEvaluatorTest {
     private void send(List<AtomicCommand> atomicCommands) {
         String first = atomicCommands.getFirst().commands().getFirst().keyword(0);
         Bytes endless = Bytes.utf8("endless");
-        List<RedisBatch.Script> scripts =
-                first.equals("EVALSHA") ? List.of(new RedisBatch.Script(endless, Optional.of(endless), OptionalInt.empty())) : List.of();
+        List<RedisBatch.Script> scripts = first.equals("EVALSHA")
+                ? List.of(new RedisBatch.Script(endless, Optional.of(endless), OptionalInt.empty()))
+                : List.of();
         var request = new RedisBatch(
                 0,
                 1,

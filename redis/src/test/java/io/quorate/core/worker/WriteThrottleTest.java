@@ -27,17 +27,17 @@ class WriteThrottleTest extends RedisScenario {
         assertThat(millisToSet(LARGE)).isBetween(250, 270);
         assertThat(millisToSet("v".repeat(1_000))).isZero();
         cluster.worker("w1")
-                .act(core ->
-                        assertThat(core.memory().limit(1 << 30).throttledWrites()).isOne());
+                .act(core -> assertThat(core.memory().limit(1 << 30).throttledWrites())
+                        .isOne());
     }
 
     @Test
     void unflushedWritesAreABacklog() {
         millisToSet(LARGE);
         cluster.worker("w1")
-                .act(core -> assertThat(
-                                core.memory().limit(2 * core.memory().limit(1 << 30).unflushedBytes())
-                                        .backlogPercent())
+                .act(core -> assertThat(core.memory()
+                                .limit(2 * core.memory().limit(1 << 30).unflushedBytes())
+                                .backlogPercent())
                         .isBetween(39, 41));
 
         assertThat(millisToSet(LARGE)).isBetween(20, 50);

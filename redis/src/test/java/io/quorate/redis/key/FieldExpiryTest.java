@@ -22,6 +22,7 @@ import io.quorate.redis.transfer.TransferCommands;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +132,8 @@ class FieldExpiryTest {
                         kind, Stream.of(parts.split(" ")).map(Bytes::utf8).toList()))
                 .toList();
         return new Interpreter(redis.keyspace)
-                .run(ElementEdit.of(KEY, 0, pair), new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true));
+                .run(
+                        ElementEdit.of(KEY, 0, pair),
+                        new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty()));
     }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +164,8 @@ class TransferCommandsTest {
 
     private Reply run(AtomicCommand atomicCommand) {
         return new Interpreter(redis.keyspace)
-                .run(atomicCommand, new CommandEngine.Scope("", redis.permissions, Map.of(), _ -> true));
+                .run(
+                        atomicCommand,
+                        new CommandEngine.Scope("", redis.permissions, Map.of(), _ -> true, OptionalInt.empty()));
     }
 }

@@ -1,9 +1,9 @@
 package io.quorate.search.text;
-import java.util.Locale;
 
 import io.quorate.api.Bytes;
 import io.quorate.redis.search.Language;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import org.tartarus.snowball.SnowballStemmer;
 
 /** Reduces words to their stems with a Snowball stemmer. Not thread-safe. */
@@ -20,9 +20,13 @@ public final class Stemmer {
         // Only the Latin words of a Chinese text have stems.
         String name = (language == Language.CHINESE ? Language.ENGLISH : language).name();
         // As in Lucene's SnowballFilter, the name of the language determines the class.
-        String type = "org.tartarus.snowball.ext." + name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT) + "Stemmer";
+        String type = "org.tartarus.snowball.ext." + name.charAt(0)
+                + name.substring(1).toLowerCase(Locale.ROOT) + "Stemmer";
         try {
-            snowball = (SnowballStemmer) Class.forName(type).getConstructor().newInstance();
+            snowball = Class.forName(type)
+                    .asSubclass(SnowballStemmer.class)
+                    .getConstructor()
+                    .newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Lucene has no stemmer for " + language, e);
         }

@@ -1,11 +1,11 @@
 package io.quorate.simulation.cluster;
-import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.Expiries;
+import io.quorate.core.port.RecordChunk;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.evaluation.LongEvaluation;
@@ -85,7 +85,9 @@ final class SimulatedStore {
             ScannedPage page = scan.memory()
                     .page(
                             scan.request(),
-                            (prefix, from, limit) -> RecordChunk.of(prefix, worker.disk().recordsFrom(scan.partition(), from, Math.min(limit, SCAN_BATCH))));
+                            (prefix, from, limit) -> RecordChunk.of(
+                                    prefix,
+                                    worker.disk().recordsFrom(scan.partition(), from, Math.min(limit, SCAN_BATCH))));
             worker.submit(core -> core.scanned(scan.partition(), scan.readId(), page, worker.now()));
         });
     }

@@ -1,10 +1,10 @@
 package io.quorate.simulation.cluster;
-import io.quorate.core.port.StoreView;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
+import io.quorate.core.port.StoreView;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.context.LongTask;
@@ -21,7 +21,6 @@ record SimulatedTaskHost(SimulatedDisk disk, int partition) implements LongTask.
 
     @Override
     public void close() {}
-
 
     @Override
     public Optional<Record> read(Space space, Bytes key) {

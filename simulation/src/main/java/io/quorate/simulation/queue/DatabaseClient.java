@@ -1,5 +1,4 @@
 package io.quorate.simulation.queue;
-import java.util.OptionalInt;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
@@ -30,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;

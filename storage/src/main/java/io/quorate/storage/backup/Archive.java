@@ -350,7 +350,9 @@ public final class Archive {
     }
 
     private static Codec<CatalogPage> pageLayout(int version) {
-        return BackupCodecV1.page(version >= BackupFormatV1.VERSION_WITH_PARTITIONER, version >= BackupFormatV1.VERSION_WITH_POINT_SETTINGS);
+        return BackupCodecV1.page(
+                version >= BackupFormatV1.VERSION_WITH_PARTITIONER,
+                version >= BackupFormatV1.VERSION_WITH_POINT_SETTINGS);
     }
 
     public RestorePoint restorePoint(RestorePoint.Location location) {

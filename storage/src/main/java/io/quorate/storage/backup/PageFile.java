@@ -1,6 +1,4 @@
 package io.quorate.storage.backup;
-import io.quorate.storage.store.ChunkedSnapshotSource;
-import java.util.Optional;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.CollectionType;
@@ -8,6 +6,7 @@ import io.quorate.core.collection.CompactSize;
 import io.quorate.core.collection.PageSource;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
+import io.quorate.storage.store.ChunkedSnapshotSource;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -16,6 +15,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,9 @@ final class PageFile implements PageSource, AutoCloseable {
         try {
             FileChannel filled = ChangeSorter.temporaryFile(directory);
             file = filled;
-            for (Optional<Bytes> block = chunks.next(BLOCK_BYTES); block.isPresent(); block = chunks.next(BLOCK_BYTES)) {
+            for (Optional<Bytes> block = chunks.next(BLOCK_BYTES);
+                    block.isPresent();
+                    block = chunks.next(BLOCK_BYTES)) {
                 append(filled, block.get());
             }
         } catch (IOException e) {

@@ -64,12 +64,11 @@ public final class LogOpener {
             case ScanResult.Unusable unusable -> unusable.outcome();
             case ScanResult.New created -> opened(create(created), 1, starter);
             case ScanResult.Intact intact ->
-                opened(resume(intact), intact.segments().getFirst().firstSequence(),  starter);
+                opened(resume(intact), intact.segments().getFirst().firstSequence(), starter);
         };
     }
 
-    private RecoveredLog opened(
-            SharedLog.Start start, long firstSequence,  Consumer<SharedLog> starter) {
+    private RecoveredLog opened(SharedLog.Start start, long firstSequence, Consumer<SharedLog> starter) {
         SharedLog log = new SharedLog(start, files, settings, listener);
         starter.accept(log);
         return new RecoveredLog.Clean(log, firstSequence, start.info().lastSequence());
@@ -141,8 +140,7 @@ public final class LogOpener {
             files.delete(SegmentNames.FILLING.of(segmentId));
         }
         files.sync(); // make the previous process's renames durable before assigning new file names
-        return new SegmentAllocator(
-                files, settings, SegmentNames.nextSegmentId(names), SegmentNames.SPARE.ids(names));
+        return new SegmentAllocator(files, settings, SegmentNames.nextSegmentId(names), SegmentNames.SPARE.ids(names));
     }
 
     private SharedLog.Start start(

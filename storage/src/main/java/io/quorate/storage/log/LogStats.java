@@ -9,9 +9,4 @@ package io.quorate.storage.log;
  * @param syncNanosTotal total duration of those writes and syncs
  * @param pendingBytes record bytes that are not yet durable
  */
-public record LogStats(
-        long recordsWritten,
-        long bytesWritten,
-        long syncs,
-        long syncNanosTotal,
-        long pendingBytes) {}
+public record LogStats(long recordsWritten, long bytesWritten, long syncs, long syncNanosTotal, long pendingBytes) {}

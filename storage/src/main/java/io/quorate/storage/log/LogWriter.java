@@ -1,10 +1,10 @@
 package io.quorate.storage.log;
-import java.util.concurrent.atomic.AtomicLong;
 
 import io.quorate.storage.log.block.BlockBuffer;
 import io.quorate.storage.log.disk.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Writes pending blocks sequentially, each after the previous one is durable. Used by one thread. */
@@ -53,7 +53,8 @@ final class LogWriter {
     }
 
     LogStats stats() {
-        return new LogStats(recordsWritten.get(), bytesWritten.get(), syncs.get(), syncNanosTotal.get(), pending.pendingBytes());
+        return new LogStats(
+                recordsWritten.get(), bytesWritten.get(), syncs.get(), syncNanosTotal.get(), pending.pendingBytes());
     }
 
     /** Writes the next block, if any. After an exception the on-disk state is unknown. */

@@ -17,8 +17,7 @@ sealed interface ScanResult {
      * @param unused trailing segments without a durable block
      * @param last the last valid block
      */
-    record Intact(
-            List<SegmentInfo> segments, List<Long> superseded, List<Long> unused, BlockLocation last)
+    record Intact(List<SegmentInfo> segments, List<Long> superseded, List<Long> unused, BlockLocation last)
             implements ScanResult {}
 
     /** The log cannot be opened. */

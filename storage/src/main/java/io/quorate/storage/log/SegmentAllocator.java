@@ -30,8 +30,7 @@ final class SegmentAllocator {
     private long nextSegmentId;
     private long nextFilling; // never reused: a crash may resurrect a deleted file of the same name
 
-    SegmentAllocator(
-            LogFiles files, LogSettings settings,  long nextSegmentId, Collection<Long> spares) {
+    SegmentAllocator(LogFiles files, LogSettings settings, long nextSegmentId, Collection<Long> spares) {
         this.files = files;
         this.settings = settings;
         this.nextSegmentId = nextSegmentId;
@@ -41,7 +40,8 @@ final class SegmentAllocator {
     }
 
     /** Removes and returns the preallocated segment, or returns null if none is ready. */
-    @Nullable OpenSegment take() {
+    @Nullable
+    OpenSegment take() {
         return ready.getAndSet(null);
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.storage.log;
-import io.quorate.storage.log.disk.SegmentFile;
 
 import io.quorate.storage.log.SegmentReader.ReadWindow;
 import io.quorate.storage.log.block.BlockHeader;
 import io.quorate.storage.log.block.RecordVisitor;
 import io.quorate.storage.log.disk.LogFiles;
+import io.quorate.storage.log.disk.SegmentFile;
 import io.quorate.storage.log.disk.SegmentNames;
 import java.io.IOException;
 import java.util.ArrayList;

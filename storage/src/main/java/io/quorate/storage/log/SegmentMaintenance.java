@@ -16,8 +16,7 @@ final class SegmentMaintenance {
     private final SegmentAllocator allocator;
     private final Runnable segmentReady;
 
-    SegmentMaintenance(
-            SegmentCatalog catalog, SegmentAllocator allocator,  Runnable segmentReady) {
+    SegmentMaintenance(SegmentCatalog catalog, SegmentAllocator allocator, Runnable segmentReady) {
         this.catalog = catalog;
         this.allocator = allocator;
         this.segmentReady = segmentReady;

@@ -16,7 +16,7 @@ public final class ChunkedSnapshotSource implements SnapshotSource {
     private final Runnable onClose;
     private final KeyRecordsV1.Packer packer = new KeyRecordsV1.Packer();
     private @Nullable KeyRecord carriedOver;
- private boolean closed;
+    private boolean closed;
 
     public ChunkedSnapshotSource(Iterator<KeyRecord> pairs, long estimatedBytes, Runnable onClose) {
         this.pairs = pairs;
@@ -31,7 +31,9 @@ public final class ChunkedSnapshotSource implements SnapshotSource {
 
     @Override
     public Optional<Bytes> next(int maxBytes) {
- if (closed) { throw new IllegalStateException("the snapshot is closed"); }
+        if (closed) {
+            throw new IllegalStateException("the snapshot is closed");
+        }
         KeyRecord pair = carriedOver != null ? carriedOver : nextPair();
         while (pair != null && packer.add(pair.space(), pair.key(), pair.record(), maxBytes)) {
             pair = nextPair();
@@ -48,7 +50,7 @@ public final class ChunkedSnapshotSource implements SnapshotSource {
     @Override
     public void close() {
         closed = true;
- onClose.run();
+        onClose.run();
     }
 
     private @Nullable KeyRecord nextPair() {

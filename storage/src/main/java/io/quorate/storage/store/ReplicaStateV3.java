@@ -1,9 +1,9 @@
 package io.quorate.storage.store;
-import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.port.ReplicaMeta;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.MalformedException;

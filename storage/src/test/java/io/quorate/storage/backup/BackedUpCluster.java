@@ -224,7 +224,12 @@ final class BackedUpCluster {
         return new CatalogPage(
                 page.files(),
                 page.restorePoints().stream()
-                        .map(point -> new RestorePoint(point.startedMillis(), point.endedMillis(), point.positions(), Partitioner.SHA256, Optional.empty()))
+                        .map(point -> new RestorePoint(
+                                point.startedMillis(),
+                                point.endedMillis(),
+                                point.positions(),
+                                Partitioner.SHA256,
+                                Optional.empty()))
                         .toList());
     }
 

@@ -1,5 +1,4 @@
 package io.quorate.storage.backup;
-import io.quorate.api.Partitioner;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
@@ -150,7 +150,12 @@ class ReplayCollectionsTest {
     }
 
     private static RestorePoint pointAt(long index) {
-        return new RestorePoint(index, index, List.of(new LogPosition(1, index), new LogPosition(1, index)), Partitioner.SHA256, Optional.empty());
+        return new RestorePoint(
+                index,
+                index,
+                List.of(new LogPosition(1, index), new LogPosition(1, index)),
+                Partitioner.SHA256,
+                Optional.empty());
     }
 
     private RestorePoint last() {

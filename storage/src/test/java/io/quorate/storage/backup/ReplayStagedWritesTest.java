@@ -1,9 +1,9 @@
 package io.quorate.storage.backup;
-import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;

@@ -1,9 +1,9 @@
 package io.quorate.storage.backup;
-import io.quorate.api.Partitioner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -93,7 +93,12 @@ class ReplayTransactionsTest {
                 fullBackup(archive, 0, Stream.of()),
                 fullBackup(archive, 1, records),
                 spool.upload(spool.names().iterator().next(), archive).orElseThrow());
-        var point = new RestorePoint(0, 0, List.of(new LogPosition(1, homeIndex), new LogPosition(1, 5)), Partitioner.SHA256, Optional.empty());
+        var point = new RestorePoint(
+                0,
+                0,
+                List.of(new LogPosition(1, homeIndex), new LogPosition(1, 5)),
+                Partitioner.SHA256,
+                Optional.empty());
         var label = new Archive.Label(new UUID(7, 7), 0, AccessRules.NONE, RedisConfig.NONE);
         archive.claim(label);
         new CatalogWriter(archive, label).add(new CatalogPage(files, List.of(point)), label);

@@ -51,7 +51,6 @@ class TornBlockTest {
         }
     }
 
-
     private static void survivesTear(Tear tear, long expectedLast) throws IOException {
         FaultyLogFiles files = tornLog(tear);
         LogHarness after = new LogHarness(files);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
@@ -103,7 +104,14 @@ final class ReplicaModel {
         long remembered =
                 after.keySet().stream().filter(at -> at.space() == Space.SYSTEM).count();
         return new ReplicaMeta(
-                partition, generation, present, 1, new LogPosition(1, index), index, Math.toIntExact(remembered));
+                partition,
+                generation,
+                present,
+                1,
+                new LogPosition(1, index),
+                index,
+                ClockOffset.NONE,
+                Math.toIntExact(remembered));
     }
 
     private KeyRanges randomRanges() {

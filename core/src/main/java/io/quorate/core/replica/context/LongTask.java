@@ -1,16 +1,8 @@
 package io.quorate.core.replica.context;
-import io.quorate.core.port.StoreView;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Record;
-import io.quorate.core.log.Space;
-import io.quorate.core.message.KeyCounts;
-import io.quorate.core.port.RecordChunk;
+import io.quorate.core.port.StoreView;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.replica.table.MemoryRange;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * A computation that is too long for the event loop. It shares no mutable state with the core while it runs, and reads

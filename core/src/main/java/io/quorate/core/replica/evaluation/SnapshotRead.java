@@ -1,5 +1,4 @@
 package io.quorate.core.replica.evaluation;
-import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
@@ -19,6 +18,7 @@ import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
+import io.quorate.core.port.RecordChunk;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.RedisBatch;
@@ -95,7 +95,11 @@ public final class SnapshotRead implements LongTask {
                 Integer.parseInt(list.keyword(3)),
                 Integer.parseInt(list.keyword(4)),
                 ScanDetail.VALUES);
-        ScannedPage page = MemoryRange.empty(start.logTimeMillis()).page(scan, (prefix, from, limit) -> RecordChunk.of(prefix, host.store().recordsFrom(from, limit)));
+        ScannedPage page = MemoryRange.empty(start.logTimeMillis())
+                .page(
+                        scan,
+                        (prefix, from, limit) ->
+                                RecordChunk.of(prefix, host.store().recordsFrom(from, limit)));
         List<KeyedRecord> records = new ArrayList<>();
         for (long bytes = 0; records.size() < page.records().size() && bytes < scan.maxBytes(); ) {
             KeyedRecord listed = start.clockOffset().toWallTime(page.records().get(records.size()));
@@ -156,7 +160,8 @@ public final class SnapshotRead implements LongTask {
 
         @Override
         public @Nullable Bytes read(CollectionType type, Bytes pageKey) {
-            Optional<Record> page = bytes > MAX_INLINE_BYTES ? Optional.empty() : host.store().read(Space.PAGES, pageKey);
+            Optional<Record> page =
+                    bytes > MAX_INLINE_BYTES ? Optional.empty() : host.store().read(Space.PAGES, pageKey);
             bytes += page.map(Record::bytes).orElse(0L);
             return page.map(found -> found.value().bytes()).orElse(null);
         }

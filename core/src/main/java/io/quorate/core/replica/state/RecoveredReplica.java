@@ -1,6 +1,7 @@
 package io.quorate.core.replica.state;
 
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.port.ReplicaMeta;
 
 /**
@@ -25,7 +26,7 @@ public record RecoveredReplica(ReplicaMeta state, ReplicaLog log, long commitInd
     }
 
     public static RecoveredReplica empty(int partition, int generation, long term) {
-        var state = new ReplicaMeta(partition, generation, true, term, LogPosition.START, 0, 0);
+        var state = new ReplicaMeta(partition, generation, true, term, LogPosition.START, 0, ClockOffset.NONE, 0);
         return new RecoveredReplica(state, new ReplicaLog(LogPosition.START), 0);
     }
 }

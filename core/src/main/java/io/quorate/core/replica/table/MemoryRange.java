@@ -32,7 +32,6 @@ public final class MemoryRange {
 
     private static final int MAX_CHUNK = 1_024;
 
-
     /** A store that may end a chunk among deleted records; see {@link io.quorate.core.port.KeyValueStore#scan}. */
     public interface Scannable {
         RecordChunk scan(Bytes prefix, Bytes from, int limit);

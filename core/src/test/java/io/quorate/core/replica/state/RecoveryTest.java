@@ -4,6 +4,7 @@ import static io.quorate.core.replica.Entries.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.port.ReplicaMeta;
@@ -15,7 +16,7 @@ final class RecoveryTest {
     private long sequence;
 
     private void stored(int generation, boolean present, long term, LogPosition applied) {
-        recovery.stored(new ReplicaMeta(0, generation, present, term, applied, 5, 2));
+        recovery.stored(new ReplicaMeta(0, generation, present, term, applied, 5, ClockOffset.NONE, 2));
     }
 
     private void read(LogRecord record) {

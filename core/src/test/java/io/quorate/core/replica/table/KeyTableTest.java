@@ -1,5 +1,4 @@
 package io.quorate.core.replica.table;
-import io.quorate.core.port.RecordChunk;
 
 import static io.quorate.core.replica.Entries.changing;
 import static io.quorate.core.replica.Entries.delete;
@@ -14,13 +13,14 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
+import io.quorate.core.port.RecordChunk;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.replica.state.RecoveredReplica;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -161,7 +161,7 @@ final class KeyTableTest {
     void aFlushFromBeforeAResetIsIgnored() {
         apply(put("a", "1"));
         FrozenTable frozen = table.freeze();
-        table.reset(new ReplicaMeta(0, 1, true, 2, new LogPosition(2, 9), 90, 3));
+        table.reset(new ReplicaMeta(0, 1, true, 2, new LogPosition(2, 9), 90, ClockOffset.NONE, 3));
         table.flushed(frozen);
         assertThat(lookup("a")).isEqualTo(UNKNOWN);
         assertThat(table.applied()).isEqualTo(new LogPosition(2, 9));

@@ -60,7 +60,8 @@ final class MemoryRangeTest {
 
     private ScannedPage page(String prefix, Bytes from, int limit, ScanDetail detail) {
         ScanRequest request = new ScanRequest(0, Bytes.utf8(prefix), from, limit, ScanRequest.MAX_BYTES, detail);
-        return table.range(request.prefix(), from, limit).page(request, (within, first, most) -> RecordChunk.of(within, stored(first, most)));
+        return table.range(request.prefix(), from, limit)
+                .page(request, (within, first, most) -> RecordChunk.of(within, stored(first, most)));
     }
 
     private List<String> keys(String prefix, String from) {
@@ -145,7 +146,8 @@ final class MemoryRangeTest {
         apply(put("a", "x".repeat(60)), put("b", "y".repeat(60)), put("c", "z"));
         ScanRequest request = new ScanRequest(0, Bytes.EMPTY, Bytes.EMPTY, 10, 200, ScanDetail.VALUES);
 
-        ScannedPage page = table.range(Bytes.EMPTY, Bytes.EMPTY, 10).page(request, (within, first, most) -> RecordChunk.of(within, stored(first, most)));
+        ScannedPage page = table.range(Bytes.EMPTY, Bytes.EMPTY, 10)
+                .page(request, (within, first, most) -> RecordChunk.of(within, stored(first, most)));
 
         assertThat(page.count()).isEqualTo(2);
         assertThat(page.next()).contains(key("c"));

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  */
 public final class FrameCodec {
     public static final int HEADER_BYTES = 10;
-    
+
     /** The only version of the protocol. New messages depend on the feature level instead. */
     public static final int VERSION = 1;
 

@@ -104,8 +104,8 @@ public final class FrameDecoder {
             return Optional.of(new Decoded.Invalid("unknown kind " + unsigned(FrameCodec.KIND_OFFSET)));
         }
         if (unsigned(FrameCodec.VERSION_OFFSET) != FrameCodec.VERSION) {
-            return Optional.of(
-                    new Decoded.Invalid("version is " + unsigned(FrameCodec.VERSION_OFFSET) + ", expected " + FrameCodec.VERSION));
+            return Optional.of(new Decoded.Invalid(
+                    "version is " + unsigned(FrameCodec.VERSION_OFFSET) + ", expected " + FrameCodec.VERSION));
         }
         return Optional.empty();
     }

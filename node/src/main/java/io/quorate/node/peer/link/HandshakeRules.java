@@ -1,9 +1,9 @@
 package io.quorate.node.peer.link;
-import io.quorate.node.peer.frame.FrameCodec;
 
 import io.quorate.node.peer.PeerIdentity;
 import io.quorate.node.peer.PeerRole;
 import io.quorate.node.peer.RejectReason;
+import io.quorate.node.peer.frame.FrameCodec;
 import io.quorate.node.peer.link.Handshake.Hello;
 import io.quorate.node.peer.link.Handshake.Rejection;
 import io.quorate.node.peer.link.Handshake.Welcome;
@@ -18,14 +18,15 @@ final class HandshakeRules {
      *
      * @param connected the peer that is already connected under the initiator's ID, if any
      */
-    static Handshake respond(
-            Hello hello, PeerIdentity self, Optional<PeerIdentity> connected) {
+    static Handshake respond(Hello hello, PeerIdentity self, Optional<PeerIdentity> connected) {
         if (FrameCodec.VERSION < hello.minVersion() || FrameCodec.VERSION > hello.maxVersion()) {
- String offered = hello.minVersion() == hello.maxVersion() ? "version " + hello.minVersion() : "versions " + hello.minVersion() + " to " + hello.maxVersion();
+            String offered = hello.minVersion() == hello.maxVersion()
+                    ? "version " + hello.minVersion()
+                    : "versions " + hello.minVersion() + " to " + hello.maxVersion();
             return new Rejection(
                     RejectReason.INCOMPATIBLE_VERSION,
-                    describe(self) + " supports protocol version " + FrameCodec.VERSION + ", but " + describe(hello.self()) + " supports "
-                            + offered + "; upgrade one release at a time");
+                    describe(self) + " supports protocol version " + FrameCodec.VERSION + ", but "
+                            + describe(hello.self()) + " supports " + offered + "; upgrade one release at a time");
         }
         if (!self.mayShareClusterWith(hello.self())) {
             return otherCluster(self, hello.self());
@@ -54,7 +55,8 @@ final class HandshakeRules {
         if (welcome.version() != FrameCodec.VERSION) {
             return Optional.of(new Rejection(
                     RejectReason.INCOMPATIBLE_VERSION,
-                    describe(peer) + " chose protocol version " + welcome.version() + ", outside the offered version " + FrameCodec.VERSION));
+                    describe(peer) + " chose protocol version " + welcome.version() + ", outside the offered version "
+                            + FrameCodec.VERSION));
         }
         return Optional.empty();
     }

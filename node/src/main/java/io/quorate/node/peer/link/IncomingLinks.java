@@ -41,8 +41,7 @@ final class IncomingLinks {
     Handshake respond(Hello hello) {
         Optional<PeerIdentity> present =
                 Optional.ofNullable(byPeer.get(hello.self().id())).flatMap(IncomingLink::peer);
-        return HandshakeRules.respond(
-                hello, environment.self().get(), present);
+        return HandshakeRules.respond(hello, environment.self().get(), present);
     }
 
     /** Makes this the peer's current link and closes any previous one. */

@@ -44,7 +44,6 @@ final class MemoryTransport implements Transport {
         receiver = newReceiver;
     }
 
-
     @Override
     public Future<Void> write(List<Frame> frames) {
         long bytes = FrameCodec.sizeBytes(frames);

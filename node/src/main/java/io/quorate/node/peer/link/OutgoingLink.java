@@ -1,5 +1,4 @@
 package io.quorate.node.peer.link;
-import io.quorate.node.peer.frame.FrameCodec;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.quorate.api.Bytes;
@@ -10,6 +9,7 @@ import io.quorate.node.peer.PeerLimits;
 import io.quorate.node.peer.PeerSettings;
 import io.quorate.node.peer.RejectReason;
 import io.quorate.node.peer.frame.Frame;
+import io.quorate.node.peer.frame.FrameCodec;
 import io.quorate.node.peer.frame.FrameQueue;
 import io.quorate.node.peer.link.Handshake.Hello;
 import io.quorate.node.peer.link.Handshake.Rejection;
@@ -169,8 +169,8 @@ final class OutgoingLink {
             transport.close();
             return;
         }
-        Hello hello =
-                new Hello(FrameCodec.VERSION, FrameCodec.VERSION, environment.self().get(), peerId);
+        Hello hello = new Hello(
+                FrameCodec.VERSION, FrameCodec.VERSION, environment.self().get(), peerId);
         PeerConnection connection = new PeerConnection(environment, transport, queue, new ConnectionListener());
         state = new State.Handshaking(connection, hello);
         Future<Void> _ = connection.sendHandshake(hello);

@@ -66,8 +66,7 @@ public final class TcpPeerNetwork implements PeerNetwork {
             throw new IllegalStateException("Peer links must be opened on the event loop that will own them");
         }
         LinkEnvironment environment = new LinkEnvironment(vertx, context, settings, self, events, new LogThrottle());
-        TcpPeerLinks links =
-                new TcpPeerLinks(environment, new Transports(vertx, context, tls, inMemory), random);
+        TcpPeerLinks links = new TcpPeerLinks(environment, new Transports(vertx, context, tls, inMemory), random);
         return listen.map(address -> listen(environment, links, address)).orElse(Future.succeededFuture(links));
     }
 

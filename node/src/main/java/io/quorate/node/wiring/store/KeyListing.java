@@ -1,5 +1,4 @@
 package io.quorate.node.wiring.store;
-import io.quorate.core.port.RecordChunk;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
@@ -7,6 +6,7 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
+import io.quorate.core.port.RecordChunk;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.core.replica.table.MemoryRange;
@@ -47,7 +47,9 @@ public final class KeyListing {
                     query.limit() - found,
                     ScanRequest.MAX_BYTES,
                     ScanDetail.KEYS);
-            ScannedPage page = range.page(request, (within, start, limit) -> RecordChunk.of(within, store.recordsFrom(partition, start, limit)));
+            ScannedPage page = range.page(
+                    request,
+                    (within, start, limit) -> RecordChunk.of(within, store.recordsFrom(partition, start, limit)));
             page.records().stream().map(KeyedRecord::key).forEach(keys::add);
             found += page.count();
             from = page.next();

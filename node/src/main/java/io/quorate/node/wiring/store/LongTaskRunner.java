@@ -1,14 +1,10 @@
 package io.quorate.node.wiring.store;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyedRecord;
-import io.quorate.api.Record;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.log.Space;
-import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
-import io.quorate.core.port.RecordChunk;
 import io.quorate.core.port.StoreView;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
@@ -26,7 +22,6 @@ import io.quorate.resp.peers.SharedScripts.Running;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -253,10 +248,6 @@ public final class LongTaskRunner {
         public long maxWork() {
             return maxWork;
         }
-
-
-
-
 
         @Override
         public StoreView store() {

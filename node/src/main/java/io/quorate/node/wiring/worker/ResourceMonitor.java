@@ -127,8 +127,8 @@ final class ResourceMonitor {
     /** Called after every event loop iteration, because memory can fill up long before the next periodic check. */
     void checkGrowth() {
         long grown = loop.core().writtenBytes() - writtenBytes;
-        boolean isFilling =
-                grown > flushBytes() / CHECKS_PER_FLUSH || loop.core().backpressure().memoryIsReduced();
+        boolean isFilling = grown > flushBytes() / CHECKS_PER_FLUSH
+                || loop.core().backpressure().memoryIsReduced();
         if (store.takeAwaited() || isFilling) {
             publish(gauge.awaited());
         }

@@ -193,7 +193,9 @@ final class WorkerNode implements Supervisor.Instance {
     }
 
     private Future<Void> bind() {
-        PeerSettings settings = PeerSettings.standard(options.memory().workBytes() / PEER_QUEUE_DIVISOR, options.node().hasBothRoles());
+        PeerSettings settings = PeerSettings.standard(
+                options.memory().workBytes() / PEER_QUEUE_DIVISOR,
+                options.node().hasBothRoles());
         HostPort address =
                 new HostPort(options.network().host(), options.network().peerPort());
         return new TcpPeerNetwork(vertx, settings, RandomGenerator.getDefault(), secure.peers())

@@ -115,7 +115,7 @@ class FrameDecoderTest {
 
     @Test
     void anOversizedFrameIsRejectedFromItsHeader() {
-        decoder.handshakeDone( MAX_FRAME_BYTES);
+        decoder.handshakeDone(MAX_FRAME_BYTES);
         ByteBuffer header = ByteBuffer.allocate(FrameCodec.HEADER_BYTES)
                 .putInt(MAX_FRAME_BYTES + 1)
                 .put((byte) Frame.Kind.REQUEST.code())
@@ -125,7 +125,7 @@ class FrameDecoderTest {
 
     @Test
     void aFrameOfTheLargestSizeIsRead() {
-        decoder.handshakeDone( MAX_FRAME_BYTES);
+        decoder.handshakeDone(MAX_FRAME_BYTES);
         byte[] payload = new byte[MAX_FRAME_BYTES];
         new Random(1).nextBytes(payload);
         Frame largest = new Frame(Frame.Kind.REQUEST, Bytes.wrap(payload));

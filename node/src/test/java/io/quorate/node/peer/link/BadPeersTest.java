@@ -134,8 +134,7 @@ class BadPeersTest {
         PeerIdentity stranger = new PeerIdentity(Optional.of(new UUID(9, 9)), "w9", PeerRole.WORKER, new UUID(1, 1), 1);
         try (CapturedLog log = new CapturedLog(IncomingLink.class);
                 RawPeer w9 = RawPeer.dial(w2.address())) {
-            w9.send(FrameCodecTest.encoded(
-                    HandshakeCodec.encode(new Handshake.Hello(1, 1, stranger, "w2"))));
+            w9.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Handshake.Hello(1, 1, stranger, "w2"))));
             Handshake response = HandshakeCodec.decode(w9.next()).orElseThrow();
             assertThat(((Handshake.Rejection) response).reason()).isEqualTo(RejectReason.OTHER_CLUSTER);
             w9.awaitClosed();

@@ -39,8 +39,7 @@ class HandshakeCodecTest {
     void theHandshakeMatchesTheGoldenBytes() {
         String worker = "01" + "00112233445566778899aabbccddeeff" + "01" + "ffeeddccbbaa99887766554433221100"
                 + "0000000000000102" + "0002" + "7731";
-        assertThat(hex(new Hello(1, 2, WORKER, "w2")))
-                .isEqualTo("5152544d" + "01" + "02" + worker + "0002" + "7732");
+        assertThat(hex(new Hello(1, 2, WORKER, "w2"))).isEqualTo("5152544d" + "01" + "02" + worker + "0002" + "7732");
         assertThat(hex(new Welcome(2, WORKER))).isEqualTo("5152544d" + "02" + worker);
         assertThat(hex(new Welcome(2, FRESH)))
                 .isEqualTo("5152544d" + "02" + "00" + "00000000000000000000000000000000" + "02"

@@ -71,7 +71,6 @@ class PeerConnectionTest {
         @Override
         public void start(Receiver receiver) {}
 
-
         @Override
         public void close() {}
 

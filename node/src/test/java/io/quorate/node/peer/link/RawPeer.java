@@ -58,7 +58,7 @@ final class RawPeer implements AutoCloseable {
             RawPeer peer = new RawPeer(server.accept());
             peer.next();
             peer.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Handshake.Welcome(1, self))));
-            peer.decoder.handshakeDone( PeerLimits.MAX_FRAME_BYTES);
+            peer.decoder.handshakeDone(PeerLimits.MAX_FRAME_BYTES);
             return peer;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -68,10 +68,9 @@ final class RawPeer implements AutoCloseable {
     /** Connects and completes the handshake. */
     static RawPeer linked(HostPort address, PeerIdentity self, String targetId) {
         RawPeer peer = dial(address);
-        peer.send(FrameCodecTest.encoded(
-                HandshakeCodec.encode(new Handshake.Hello(1, 1, self, targetId))));
+        peer.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Handshake.Hello(1, 1, self, targetId))));
         assertThat(peer.next().kind()).isEqualTo(Frame.Kind.WELCOME);
-        peer.decoder.handshakeDone( PeerLimits.MAX_FRAME_BYTES);
+        peer.decoder.handshakeDone(PeerLimits.MAX_FRAME_BYTES);
         return peer;
     }
 

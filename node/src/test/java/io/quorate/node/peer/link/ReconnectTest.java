@@ -35,14 +35,8 @@ class ReconnectTest {
     }
 
     private TestPeer slowToRetry(String id, int tickMillis, HostPort listen) {
-        PeerSettings settings = new PeerSettings(
-                NEVER_MILLIS,
-                NEVER_MILLIS,
-                tickMillis,
-                2,
-                5,
-                MANY_TICKS,
-                PeerLimits.MAX_QUEUED_BYTES);
+        PeerSettings settings =
+                new PeerSettings(NEVER_MILLIS, NEVER_MILLIS, tickMillis, 2, 5, MANY_TICKS, PeerLimits.MAX_QUEUED_BYTES);
         PeerNetwork network =
                 new TcpPeerNetwork(loop.vertx(), settings, new Random(1), new PeerTls(Optional.empty(), false));
         return new TestPeer(loop, worker(id)).open(network, Optional.of(listen));

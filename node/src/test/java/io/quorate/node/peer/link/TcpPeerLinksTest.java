@@ -66,16 +66,14 @@ class TcpPeerLinksTest {
     private PeerNetwork network(int tickMillis, int handshakeTicks) {
         return new TcpPeerNetwork(
                 loop.vertx(),
-                new PeerSettings(
-                        10, 1_000, tickMillis, 2, 5, handshakeTicks, PeerLimits.MAX_QUEUED_BYTES),
+                new PeerSettings(10, 1_000, tickMillis, 2, 5, handshakeTicks, PeerLimits.MAX_QUEUED_BYTES),
                 new Random(1),
                 new PeerTls(Optional.empty(), false),
                 inMemory);
     }
 
     private TestPeer peer(String id, int tickMillis) {
-        return new TestPeer(loop, worker(id))
-                .open(network(tickMillis), Optional.of(ANY_PORT));
+        return new TestPeer(loop, worker(id)).open(network(tickMillis), Optional.of(ANY_PORT));
     }
 
     private static Bytes number(int n) {
@@ -224,8 +222,7 @@ class TcpPeerLinksTest {
 
     @Test
     void aConnectionWithoutAHandshakeTimesOut() throws IOException {
-        TestPeer w2 = new TestPeer(loop, worker("w2"))
-                .open(network(SHORT_TICK_MILLIS, 3), Optional.of(ANY_PORT));
+        TestPeer w2 = new TestPeer(loop, worker("w2")).open(network(SHORT_TICK_MILLIS, 3), Optional.of(ANY_PORT));
         try (RawPeer mute = RawPeer.dial(w2.address());
                 ServerSocket server = RawPeer.listen()) {
             mute.awaitClosed();
@@ -236,14 +233,15 @@ class TcpPeerLinksTest {
         }
     }
 
-
     @Test
     void aPeerWithOnlyNewerVersionsIsRejected() throws IOException {
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
         try (RawPeer newer = RawPeer.dial(w2.address())) {
             newer.send(FrameCodecTest.encoded(HandshakeCodec.encode(new Handshake.Hello(2, 3, worker("w1"), "w2"))));
             assertThat(HandshakeCodec.decode(newer.next()).orElseThrow())
-                    .isInstanceOfSatisfying(Handshake.Rejection.class, rejection -> assertThat(rejection.reason()).isEqualTo(RejectReason.INCOMPATIBLE_VERSION));
+                    .isInstanceOfSatisfying(
+                            Handshake.Rejection.class,
+                            rejection -> assertThat(rejection.reason()).isEqualTo(RejectReason.INCOMPATIBLE_VERSION));
             newer.awaitClosed();
         }
     }
@@ -253,8 +251,7 @@ class TcpPeerLinksTest {
         PeerIdentity fresh = new PeerIdentity(
                 Optional.empty(), "w1", PeerRole.WORKER, worker("w1").diskUuid(), 1);
         TestPeer w2 = peer("w2", NO_TICK_MILLIS);
-        TestPeer w1 = new TestPeer(loop, fresh)
-                .open(network(NO_TICK_MILLIS), Optional.of(ANY_PORT));
+        TestPeer w1 = new TestPeer(loop, fresh).open(network(NO_TICK_MILLIS), Optional.of(ANY_PORT));
         w2.linkedTo(w1);
         w1.become(worker("w1"));
         loop.run(() -> w2.links().addresses(Map.of()));

@@ -1,28 +1,25 @@
 package io.quorate.storage.store.json;
-import java.util.function.Function;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.NavigableMap;
-import java.util.Map;
-import java.util.Base64;
-import io.quorate.core.wire.RecordCodecV1;
-import io.quorate.api.Record;
-import io.quorate.platform.text.Urls;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Record;
 import io.quorate.core.Checksums;
 import io.quorate.core.wire.MalformedException;
+import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
+import io.quorate.platform.text.Urls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,17 +41,20 @@ final class Journal<V> {
     record Format<V>(String header, String content, Function<V, String> print, Function<String, Optional<V>> parse) {}
 
     /** A partition's key set. It lets the store detect deleted key files and ignore unrelated files. */
-    static final Format<Boolean> KEYS =
-            new Format<>("quorate-keys 1\n", "keys", _ -> "", text -> Optional.of(true).filter(_ -> text.isEmpty()));
+    static final Format<Boolean> KEYS = new Format<>(
+            "quorate-keys 1\n", "keys", _ -> "", text -> Optional.of(true).filter(_ -> text.isEmpty()));
 
     /** A partition's {@link JournaledRecords}. */
     static final Format<Record> RECORDS = new Format<>(
             "quorate-remembered 1\n",
             "idempotency keys",
-            record -> "=" + Base64.getEncoder().encodeToString(RecordCodecV1.encode(record).toArray()),
+            record -> "="
+                    + Base64.getEncoder()
+                            .encodeToString(RecordCodecV1.encode(record).toArray()),
             text -> Optional.of(text)
                     .filter(_ -> text.startsWith("="))
-                    .map(_ -> RecordCodecV1.decode(Bytes.wrap(Base64.getDecoder().decode(text.substring(1))))));
+                    .map(_ ->
+                            RecordCodecV1.decode(Bytes.wrap(Base64.getDecoder().decode(text.substring(1))))));
 
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
     private static final int CRC_DIGITS = 8;
@@ -167,7 +167,9 @@ final class Journal<V> {
     }
 
     private String line(Bytes key, Optional<V> value) {
-        String line = (value.isPresent() ? "+" : "-") + Urls.encode(key) + value.map(format.print()).orElse("");
+        String line = (value.isPresent() ? "+" : "-")
+                + Urls.encode(key)
+                + value.map(format.print()).orElse("");
         return crc(line) + line + "\n";
     }
 

@@ -30,15 +30,16 @@ final class JournaledRecords {
     private static final Bytes PAGE = Bytes.utf8("page-of-collection-");
 
     final Journal<Record> journal;
- private final NavigableMap<Bytes, Record> records;
+    private final NavigableMap<Bytes, Record> records;
 
- JournaledRecords(Journal<Record> journal) { this.journal = journal; this.records = journal.entries;
+    JournaledRecords(Journal<Record> journal) {
+        this.journal = journal;
+        this.records = journal.entries;
     }
 
     static Bytes journalKey(Space space, Bytes key) {
         return space == Space.PAGES ? new BytePacker(0).raw(PAGE).raw(key).toBytes() : key;
     }
-
 
     Optional<Record> read(Space space, Bytes key) {
         return Optional.ofNullable(records.get(journalKey(space, key)));
@@ -87,6 +88,4 @@ final class JournaledRecords {
         journal.append(byKey);
         return byKey;
     }
-
-
 }

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 
 /**
@@ -70,7 +69,8 @@ final class JsonInstall {
         Path replacement = directory.resolve(KEYS);
         if (Files.exists(replacement)) {
             Set<Bytes> removed = layout.journal(partition).load().entries.keySet();
- removed.removeAll(new Journal<>(directory, KEYS, Journal.KEYS).load().entries.keySet());
+            removed.removeAll(
+                    new Journal<>(directory, KEYS, Journal.KEYS).load().entries.keySet());
             for (Bytes key : removed) {
                 Files.deleteIfExists(layout.root().resolve(JsonNames.of(key)));
             }

@@ -1,6 +1,6 @@
 package io.quorate.storage.store.json;
-import io.quorate.api.Record;
 
+import io.quorate.api.Record;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
@@ -58,10 +58,12 @@ record JsonLayout(
         return replicas.resolve(Integer.toString(partition));
     }
 
-    Journal<Boolean> journal(int partition) { return new Journal<>(journals, Integer.toString(partition), Journal.KEYS);
+    Journal<Boolean> journal(int partition) {
+        return new Journal<>(journals, Integer.toString(partition), Journal.KEYS);
     }
 
-    Journal<Record> idempotencyJournal(int partition) { return new Journal<>(idempotency, Integer.toString(partition), Journal.RECORDS);
+    Journal<Record> idempotencyJournal(int partition) {
+        return new Journal<>(idempotency, Integer.toString(partition), Journal.RECORDS);
     }
 
     Path installing(int partition) {

@@ -11,13 +11,10 @@ import io.quorate.storage.store.SpaceKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Receives a snapshot into a staging directory of a JSON store. */
 final class JsonSnapshotSink implements SnapshotSink {
@@ -71,8 +68,10 @@ final class JsonSnapshotSink implements SnapshotSink {
             }
         }
         DurableFiles.writeAll(contents);
-        keyJournal.append(added); added.forEach(keyJournal::apply);
-        idempotencyJournal.append(idempotencyPuts); idempotencyPuts.forEach(idempotencyJournal::apply);
+        keyJournal.append(added);
+        added.forEach(keyJournal::apply);
+        idempotencyJournal.append(idempotencyPuts);
+        idempotencyPuts.forEach(idempotencyJournal::apply);
     }
 
     @Override

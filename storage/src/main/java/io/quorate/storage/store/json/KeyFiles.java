@@ -11,13 +11,11 @@ import io.quorate.storage.store.SpaceKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** A replica's key files and key set. Allows concurrent readers, but writes need exclusive access. */
 final class KeyFiles {
@@ -45,7 +43,8 @@ final class KeyFiles {
         for (StoredChange change : changes) {
             Bytes key = change.key();
             change.record().ifPresent(record -> contents.put(temporary(key), JsonRecords.encode(key, record)));
-            if (change.isDeletion() == keys().contains(key)) { addedOrRemoved.put(key, change.record().map(_ -> true));
+            if (change.isDeletion() == keys().contains(key)) {
+                addedOrRemoved.put(key, change.record().map(_ -> true));
             }
         }
         DurableFiles.writeAll(contents);

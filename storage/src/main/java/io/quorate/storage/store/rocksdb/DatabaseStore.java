@@ -1,16 +1,12 @@
 package io.quorate.storage.store.rocksdb;
-import java.util.function.Supplier;
-import java.util.function.Function;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
-import io.quorate.core.pacing.Pressure;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.RecordChunk;
@@ -42,8 +38,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
@@ -85,7 +83,6 @@ final class DatabaseStore implements AutoCloseable {
         this.counts = new RocksCounts(database, replicas, shrinkage);
         this.reclaimer = new RocksReclaimer(database, replicas, expiries, shrinkage);
     }
-
 
     /**
      * Opens or creates the store and removes incomplete snapshots. Fails if the store is already open, has a newer
@@ -261,8 +258,6 @@ final class DatabaseStore implements AutoCloseable {
         return Optional.ofNullable(encoded).map(bytes -> database.decoded(partition, new SpaceKey(space, key), bytes));
     }
 
-
-
     List<KeyedRecord> recordsFrom(int partition, Space space, Bytes from, int limit) {
         List<KeyedRecord> records = readCurrent(
                 partition, keyGeneration -> records(partition, keyGeneration).from(space, from, limit));
@@ -276,7 +271,10 @@ final class DatabaseStore implements AutoCloseable {
     }
 
     Prewarmer.Step prewarm(int partition, Space space, Bytes from) {
-        return database.pacer.prewarm(() -> locked(partition, now -> records(partition, now.keyGeneration()).prewarm(space, from), () -> new Prewarmer.Step(0, 0, Optional.empty())));
+        return database.pacer.prewarm(() -> locked(
+                partition,
+                now -> records(partition, now.keyGeneration()).prewarm(space, from),
+                () -> new Prewarmer.Step(0, 0, Optional.empty())));
     }
 
     /** Reads the current state of a replica under the partition lock. */
@@ -294,7 +292,10 @@ final class DatabaseStore implements AutoCloseable {
     }
 
     Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit) {
-        return locked(partition, now -> expiries.find(now, fromMillis, logTimeMillis, limit), () -> new Expiries(List.of(), Record.NEVER));
+        return locked(
+                partition,
+                now -> expiries.find(now, fromMillis, logTimeMillis, limit),
+                () -> new Expiries(List.of(), Record.NEVER));
     }
 
     Optional<List<KeyCounts>> counts(int partition, KeyRanges cleared, Stream<StoredChange> changes) {
@@ -302,7 +303,6 @@ final class DatabaseStore implements AutoCloseable {
             return database.pacer.withoutPauses(() -> counts.after(partition, cleared, changes));
         }
     }
-
 
     long digest(int partition) {
         Long digest = readCurrent(partition, keyGeneration -> digest(partition, keyGeneration));
@@ -329,19 +329,30 @@ final class DatabaseStore implements AutoCloseable {
     }
 
     SnapshotSource openSnapshot(int partition) {
-        return locked(partition, now -> records(partition, now.keyGeneration()).openSnapshot(), ChunkedSnapshotSource::empty);
+        return locked(
+                partition, now -> records(partition, now.keyGeneration()).openSnapshot(), ChunkedSnapshotSource::empty);
     }
 
     StoreView openView(int partition) {
         // A fresh key generation has no records.
-        return locked(partition, now -> view(partition, now), () -> new RocksView(database, partition, replicas.freshKeyGeneration(), (_, _) -> null, Optional.empty()));
+        return locked(
+                partition,
+                now -> view(partition, now),
+                () -> new RocksView(
+                        database, partition, replicas.freshKeyGeneration(), (_, _) -> null, Optional.empty()));
     }
 
     private StoreView view(int partition, ReplicaState now) {
-        CachedReplica.Reader cached = cached(now).asOfNow(() -> replicas.state(partition) instanceof ReplicaState(var meta, int keyGeneration)
-                                                && meta.present()
-                                                && keyGeneration == now.keyGeneration());
-        return new RocksView(database, partition, now.keyGeneration(), cached, counts.after(partition, KeyRanges.NONE, Stream.empty()));
+        CachedReplica.Reader cached = cached(now)
+                .asOfNow(() -> replicas.state(partition) instanceof ReplicaState(var meta, int keyGeneration)
+                        && meta.present()
+                        && keyGeneration == now.keyGeneration());
+        return new RocksView(
+                database,
+                partition,
+                now.keyGeneration(),
+                cached,
+                counts.after(partition, KeyRanges.NONE, Stream.empty()));
     }
 
     SnapshotSink stageSnapshot(int partition) {
@@ -357,14 +368,6 @@ final class DatabaseStore implements AutoCloseable {
         ReplicaState state = replicas.state(partition);
         return state == null ? -1 : state.meta().generation();
     }
-
-
-
-
-
-
-
-
 
     /** Stops compactions and marks the format as migrating, so that releases without migration reject the store. */
     void startMigration() {
@@ -386,7 +389,6 @@ final class DatabaseStore implements AutoCloseable {
             }
         }
     }
-
 
     @Override
     public void close() {

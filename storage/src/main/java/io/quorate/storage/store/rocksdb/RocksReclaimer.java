@@ -73,8 +73,9 @@ final class RocksReclaimer {
             pendingRequests.compareAndSet(0, 1);
         }
         if (reclaims || isCompacting() || wantedLimitBytes != limitBytes) {
-            database.maintenance.submit(this::run); }
- database.compactor.resume();
+            database.maintenance.submit(this::run);
+        }
+        database.compactor.resume();
     }
 
     /** Pauses for as long as the last run took, which leaves half of the time to the collection of blob files. */

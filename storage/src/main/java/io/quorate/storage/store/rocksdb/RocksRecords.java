@@ -1,14 +1,13 @@
 package io.quorate.storage.store.rocksdb;
-import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
-import io.quorate.storage.store.ChunkedSnapshotSource;
-import io.quorate.core.port.SnapshotSource;
-import java.util.stream.Stream;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.RecordChunk;
+import io.quorate.core.port.SnapshotSource;
+import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
+import io.quorate.storage.store.ChunkedSnapshotSource;
 import io.quorate.storage.store.SpaceKey;
 import io.quorate.storage.store.cache.CachedReplica;
 import io.quorate.storage.store.cache.Prewarmer;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
@@ -114,7 +114,9 @@ record RocksRecords(
         RecordChunk start = new RecordChunk(List.of(), Optional.of(Bytes.EMPTY), 0);
         return Stream.iterate(start, chunk -> !chunk.equals(RecordChunk.END), chunk -> {
                     try (var _ = database.enter()) {
-                        return chunk.next().map(from -> scan(space, Bytes.EMPTY, from, MAX_SNAPSHOT_RECORDS, Integer.MAX_VALUE)).orElse(RecordChunk.END);
+                        return chunk.next()
+                                .map(from -> scan(space, Bytes.EMPTY, from, MAX_SNAPSHOT_RECORDS, Integer.MAX_VALUE))
+                                .orElse(RecordChunk.END);
                     }
                 })
                 .flatMap(chunk -> chunk.records().stream())

@@ -1,10 +1,10 @@
 package io.quorate.storage.store.rocksdb;
-import io.quorate.core.cluster.FeatureLevel;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.core.activity.CacheUsage;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
@@ -269,7 +269,9 @@ public final class RocksStore implements KeyValueStore {
 
     @Override
     public void featureLevel(int level) {
-        if (level >= FeatureLevel.V0_7) { stores().forEach(store -> store.counts.enableCompactSizes()); }
+        if (level >= FeatureLevel.V0_7) {
+            stores().forEach(store -> store.counts.enableCompactSizes());
+        }
     }
 
     @Override
@@ -289,7 +291,9 @@ public final class RocksStore implements KeyValueStore {
 
     @Override
     public int compactionBacklog() {
-        return stores().mapToInt(store -> store.database.compactionBacklog()).max().orElse(0);
+        return stores().mapToInt(store -> store.database.compactionBacklog())
+                .max()
+                .orElse(0);
     }
 
     @Override

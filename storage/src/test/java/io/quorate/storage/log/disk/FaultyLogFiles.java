@@ -25,8 +25,8 @@ public final class FaultyLogFiles implements LogFiles {
     private long operationsUntilPowerLoss = Long.MAX_VALUE;
     private boolean off;
     private long operations;
- private long created;
- private long recycled;
+    private long created;
+    private long recycled;
     private long capacityBytes = Long.MAX_VALUE;
     private boolean tellsFreeBytes;
     private boolean syncsFail;
@@ -45,10 +45,14 @@ public final class FaultyLogFiles implements LogFiles {
     }
 
     /** The number of files that were created. */
-    public long created() { return created; }
+    public long created() {
+        return created;
+    }
 
     /** The number of files that were renamed to spares. */
-    public long recycled() { return recycled; }
+    public long recycled() {
+        return recycled;
+    }
 
     public void limitTo(long bytes) {
         capacityBytes = bytes;
@@ -135,14 +139,16 @@ public final class FaultyLogFiles implements LogFiles {
     }
 
     @Override
-    public SegmentFile create(String name) { created++;
+    public SegmentFile create(String name) {
+        created++;
         FaultyFile file = new FaultyFile(name);
         changeNames(byName -> byName.put(name, file));
         return file;
     }
 
     @Override
-    public void rename(String name, String newName) throws IOException { recycled += SegmentNames.SPARE.ids(List.of(newName)).size();
+    public void rename(String name, String newName) throws IOException {
+        recycled += SegmentNames.SPARE.ids(List.of(newName)).size();
         requirePower();
         if (renamesFail) {
             throw new IOException("injected rename failure");

@@ -1,8 +1,4 @@
 package io.quorate.storage.store.json;
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
 
 import static io.quorate.storage.store.StoreSamples.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,8 +7,12 @@ import io.quorate.api.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,6 @@ import io.quorate.storage.store.KeyValueStoreContract;
 import io.quorate.storage.store.rocksdb.shared.RocksMemory;
 import io.quorate.storage.store.rocksdb.shared.RocksSettings;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
@@ -45,7 +46,8 @@ class OldRocksDirectoryTest {
     Path directory;
 
     private static ReplicaMeta meta(int generation, long index, int remembered) {
-        return new ReplicaMeta(5, generation, true, 9, new LogPosition(8, index), 1_700_000_000_000L, remembered);
+        return new ReplicaMeta(
+                5, generation, true, 9, new LogPosition(8, index), 1_700_000_000_000L, ClockOffset.NONE, remembered);
     }
 
     private void make() throws Exception {

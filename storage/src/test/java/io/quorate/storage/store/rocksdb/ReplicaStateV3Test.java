@@ -37,7 +37,8 @@ class ReplicaStateV3Test {
 
     private static ReplicaState state(int remembered) {
         LogPosition applied = new LogPosition(8, 1_000);
-        return new ReplicaState(new ReplicaMeta(5, 3, true, 9, applied, 1_700_000_000_000L, remembered), 17);
+        return new ReplicaState(
+                new ReplicaMeta(5, 3, true, 9, applied, 1_700_000_000_000L, ClockOffset.NONE, remembered), 17);
     }
 
     @Test

@@ -40,11 +40,13 @@ public final class Rocks {
 
     /** Sums a RocksDB property over all databases and column families. */
     static long property(RocksStore store, String property) {
-        return store.stores().mapToLong(each -> {
-            try (var _ = each.database.enter()) {
-                return each.database.aggregatedProperty(property);
-            }
-        }).sum();
+        return store.stores()
+                .mapToLong(each -> {
+                    try (var _ = each.database.enter()) {
+                        return each.database.aggregatedProperty(property);
+                    }
+                })
+                .sum();
     }
 
     static MaintenanceThread maintenance(RocksStore store) {

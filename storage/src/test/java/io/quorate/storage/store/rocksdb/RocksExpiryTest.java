@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
@@ -61,7 +62,7 @@ class RocksExpiryTest {
     }
 
     private static ReplicaMeta meta(long index, long logTimeMillis) {
-        return new ReplicaMeta(5, 0, true, 3, new LogPosition(2, index), logTimeMillis, 0);
+        return new ReplicaMeta(5, 0, true, 3, new LogPosition(2, index), logTimeMillis, ClockOffset.NONE, 0);
     }
 
     private int entries() throws Exception {

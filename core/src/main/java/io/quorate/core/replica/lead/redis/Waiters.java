@@ -33,6 +33,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -415,7 +416,8 @@ public final class Waiters implements LeaderComponent {
         CommandEngine.Runner runner = context.commands.runner(discarded);
         Reply reply = runner.run(
                 request.command(),
-                new CommandEngine.Scope(user, context.redis().permissions(user), Map.of(), leader::owns));
+                new CommandEngine.Scope(
+                        user, context.redis().permissions(user), Map.of(), leader::owns, OptionalInt.empty()));
         scheduler.charge(runner.work());
         return !BlockingCommand.isNullReply(reply)
                 || discarded.changes().pages().hasMissed();
