@@ -46,7 +46,9 @@ public final class SystemTrustStore extends Provider {
                 .map(Path::of)
                 .or(() ->
                         BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst())
-                .filter(Files::exists);
+                .filter(path -> Files.isRegularFile(path)
+                        && Files.isReadable(path)
+                        && path.toFile().length() > 0);
         if (file.isEmpty() || System.getProperty("javax.net.ssl.trustStore") != null) {
             return null;
         }
