@@ -19,6 +19,7 @@ import io.quorate.client.Listing;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Watch;
+import io.quorate.core.Checksums;
 import io.quorate.core.access.PatternRules;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.RedisRules;
@@ -104,6 +105,7 @@ class ArchitectureTest {
                                 Permissions.class,
                                 RedisRules.class,
                                 PatternRules.class,
+                                Checksums.class,
                                 FeatureLevel.class,
                                 SizeLimit.class,
                                 FieldTimes.class)))

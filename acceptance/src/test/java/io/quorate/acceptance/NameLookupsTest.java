@@ -24,7 +24,7 @@ class NameLookupsTest {
     void onlyClassesWithThreadsOfTheirOwnLookUpNames() {
         assertThat(serverClassesThatCall(JDK_LOOKUP).map(JavaClass::getSimpleName))
                 .as("use HostResolver; the others run on threads of Ratis, or before a node has started")
-                .containsOnly("HostResolver", "GroupConnector", "GroupTransport", "GroupRecovery");
+                .containsOnly("HostResolver", "GroupConnector", "GroupTransport", "Hosts", "Network");
     }
 
     @Test
@@ -42,7 +42,7 @@ class NameLookupsTest {
                 .filter(
                         each -> each.getPackageName()
                                 .matches(
-                                        "io\\.quorate\\.(platform|storage|resp|http|node\\.(access|metadata|peer|wiring))\\b.*"))
+                                        "io\\.quorate\\.(platform|storage|resp|http|node\\.(access|config|metadata|peer|wiring))\\b.*"))
                 .flatMap(each -> each.getAccessesFromSelf().stream())
                 .filter(access ->
                         target.matcher(access.getTarget().getFullName()).lookingAt())

@@ -4,7 +4,7 @@ import ch.qos.logback.core.AsyncAppenderBase;
 import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.encoder.EchoEncoder;
 import ch.qos.logback.core.util.FileSize;
-import io.quorate.node.logging.LogSetup;
+import io.quorate.platform.files.LogParts;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ public final class AuditFile {
         started.setContext(context);
         started.setQueueSize(MAX_QUEUED);
         started.addAppender(
-                LogSetup.rotated(context, file.toString(), new EchoEncoder<>(), FILE_LIMIT, MAX_ROTATED_FILES));
+                LogParts.rotated(context, file.toString(), new EchoEncoder<>(), FILE_LIMIT, MAX_ROTATED_FILES));
         started.start();
         return started;
     }

@@ -1,5 +1,7 @@
 package io.quorate.node.logging;
 
+import static io.quorate.platform.files.LogParts.started;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -11,17 +13,12 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
-import ch.qos.logback.core.Context;
 import ch.qos.logback.core.encoder.Encoder;
-import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
-import ch.qos.logback.core.rolling.RollingFileAppender;
-import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
-import ch.qos.logback.core.spi.ContextAware;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import ch.qos.logback.core.spi.LifeCycle;
 import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.FileSize;
 import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.LogParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -140,25 +137,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         } catch (IOException unusable) {
             // Reported by the command, which needs the directory too.
         }
-        return rotated(context, file, encoder(), FILE_LIMIT, 1);
-    }
-
-    /** Returns a started appender that rotates its file at a size, and retains a number of rotated files. */
-    public static <E> Appender<E> rotated(
-            Context context, String file, Encoder<E> encoder, FileSize size, int retained) {
-        RollingFileAppender<E> appender = new RollingFileAppender<>();
-        FixedWindowRollingPolicy rolling = new FixedWindowRollingPolicy();
-        rolling.setParent(appender);
-        rolling.setFileNamePattern(file + ".%i");
-        rolling.setMaxIndex(retained);
-        SizeBasedTriggeringPolicy<E> limit = new SizeBasedTriggeringPolicy<>();
-        limit.setMaxFileSize(size);
-        appender.setName("file");
-        appender.setFile(file);
-        appender.setEncoder(started(context, encoder));
-        appender.setRollingPolicy(started(context, rolling));
-        appender.setTriggeringPolicy(started(context, limit));
-        return started(context, appender);
+        return LogParts.rotated(context, file, encoder(), FILE_LIMIT, 1);
     }
 
     /** Forwards errors to the target, except those of loggers that already write to it. */
@@ -173,12 +152,6 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             }
         };
         return started(context, errors);
-    }
-
-    private static <T extends ContextAware & LifeCycle> T started(Context context, T component) {
-        component.setContext(context);
-        component.start();
-        return component;
     }
 
     private static Encoder<ILoggingEvent> encoder() {

@@ -29,7 +29,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.BackupMessage.Round;
 import io.quorate.core.wire.KeyRecordsV1;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

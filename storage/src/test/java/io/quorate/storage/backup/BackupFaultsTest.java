@@ -15,7 +15,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

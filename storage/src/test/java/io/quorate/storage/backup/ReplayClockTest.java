@@ -19,7 +19,7 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

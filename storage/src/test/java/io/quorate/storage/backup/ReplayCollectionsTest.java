@@ -28,7 +28,7 @@ import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -25,7 +25,7 @@ import io.quorate.core.log.SystemKeys;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.EntryCodecV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -21,7 +21,7 @@ import io.quorate.core.transaction.TransactionId;
 import io.quorate.core.transaction.TransactionRecord;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.TransactionCodecV1;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

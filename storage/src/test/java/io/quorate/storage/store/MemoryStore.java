@@ -14,6 +14,7 @@ import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoreView;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
+import io.quorate.storage.ChunkedSnapshotSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.quorate.core.port.StoreView;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.platform.files.DurableFiles;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import io.quorate.storage.store.CloseGuard;
 import io.quorate.storage.store.SpaceKey;
 import java.io.IOException;

@@ -16,7 +16,7 @@ import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoreView;
 import io.quorate.core.port.StoredChange;
 import io.quorate.core.redis.RedisEnvironment.Stored;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import io.quorate.storage.store.ContentDigest;
 import io.quorate.storage.store.GenerationRule;
 import io.quorate.storage.store.ReplicaState;

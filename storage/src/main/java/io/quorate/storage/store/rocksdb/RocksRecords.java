@@ -7,7 +7,7 @@ import io.quorate.core.log.Space;
 import io.quorate.core.port.RecordChunk;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
-import io.quorate.storage.store.ChunkedSnapshotSource;
+import io.quorate.storage.ChunkedSnapshotSource;
 import io.quorate.storage.store.SpaceKey;
 import io.quorate.storage.store.cache.CachedReplica;
 import io.quorate.storage.store.cache.Prewarmer;

@@ -1,4 +1,4 @@
-package io.quorate.storage.store;
+package io.quorate.storage;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.port.SnapshotSource;
