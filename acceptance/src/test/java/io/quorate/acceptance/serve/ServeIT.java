@@ -2,7 +2,13 @@ package io.quorate.acceptance.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.acceptance.cluster.PortBlock;
+import io.quorate.acceptance.cluster.Prerequisites;
+import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.cluster.ServedNode;
+import io.quorate.acceptance.harness.SystemCommand;
+import io.quorate.acceptance.torture.machine.RunTag;
+import io.quorate.acceptance.torture.machine.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -58,6 +65,24 @@ class ServeIT {
                     Path.of("/proc", Long.toString(node.process().process().pid()), "status"));
             assertThat(Long.parseLong(status.replaceFirst("(?s).*RssAnon:\\s*(\\d+) kB.*", "$1")))
                     .isLessThan(240 << 10);
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void aStartOnAFullDiskOutlastsItsTimeout() {
+        Prerequisites.require(SystemCommand.isRoot(), "Mounts need root.");
+        int port = PortBlock.free();
+        try (SmallDisk disk = SmallDisk.mount(RunTag.ofThisProcess(), Quorate.freshDirectory("disk"))) {
+            Path directory = disk.directory().resolve("node");
+            List<String> command = List.of("serve", "--port=" + port, "--data-dir=" + directory);
+            new ServedNode(port, directory, command).awaitReady().close();
+            disk.fill(512 << 10);
+            List<String> impatient = Stream.concat(command.stream(), Stream.of("--start-timeout=1"))
+                    .toList();
+            try (ServedNode node = new ServedNode(port, directory, impatient)) {
+                assertThat(node.awaitReady().output()).contains("below DISK_RESERVE");
+            }
         }
     }
 

@@ -49,7 +49,8 @@ public record SettingType(String expected, Predicate<String> syntax) {
     /** One of a fixed set of values, in any letter case. */
     public static SettingType choice(String... words) {
         return new SettingType(
-                "one of " + String.join(", ", words), text -> List.of(words).contains(text.toLowerCase(Locale.ROOT)));
+                (words.length > 1 ? "one of " : "") + String.join(", ", words),
+                text -> List.of(words).contains(text.toLowerCase(Locale.ROOT)));
     }
 
     static SettingType bool() {

@@ -4,6 +4,7 @@ import io.quorate.node.access.AuditFile;
 import io.quorate.node.config.Role;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.IoErrors;
 import io.quorate.platform.files.LockFile;
 import io.quorate.platform.threads.Pause;
 import java.io.Closeable;
@@ -130,12 +131,14 @@ public record DataDirectory(
 
     /** Explains a failure to read or write a data directory. */
     public static StartupException unusable(Path root, IOException failure) {
+        String remedy = IoErrors.isDiskFull(failure.toString())
+                ? "Free some space, and start again."
+                : "Choose another with --data-dir or DATA_DIR.";
         return new StartupException(
                 failure instanceof AccessDeniedException denied
                         ? "User " + System.getProperty("user.name") + " may not access " + denied.getFile()
                                 + ". Give it the data directory " + root + " with 'chown -R', or let it create that."
-                        : "Cannot use the data directory " + root + " (" + failure
-                                + "). Choose another with --data-dir or DATA_DIR.",
+                        : "Cannot use the data directory " + root + " (" + failure + "). " + remedy,
                 failure);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.node.startup.DirectoryStart;
 import io.quorate.node.startup.NodeHome;
 import io.quorate.node.wiring.NodeContext;
 import io.quorate.node.wiring.SettingsCopy;
+import io.quorate.node.wiring.Supervisor;
 import io.quorate.node.wiring.worker.WorkerLoops;
 import io.quorate.node.wiring.worker.WorkerQueries;
 import io.quorate.platform.failure.StartupException;
@@ -100,8 +101,9 @@ public final class MemberStart {
             if (unmet.isEmpty()) {
                 return;
             }
+            boolean isExcused = isLoading || Supervisor.isFull(home.directory());
             Optional<String> reason =
-                    deadline.check(home, node.link().contact(), unmet, hasOnlyCopy(), isLoading, System.nanoTime());
+                    deadline.check(home, node.link().contact(), unmet, hasOnlyCopy(), isExcused, System.nanoTime());
             if (reason.isPresent()) {
                 onFailure.accept(reason.get());
                 return;

@@ -43,14 +43,14 @@ final class StartDeadline {
      *
      * @param unmet the conditions for serving clients that do not hold yet
      * @param isAlone whether the node has the only copy of its data
-     * @param isLoading whether it has begun to load Redis's files
+     * @param isExcused whether it has begun to load Redis's files, or waits for disk space
      */
     Optional<String> check(
             NodeHome home,
             NodeLink.Contact contact,
             List<String> unmet,
             boolean isAlone,
-            boolean isLoading,
+            boolean isExcused,
             long nowNanos) {
         if (isAlone
                 && limitNanos > 0
@@ -60,7 +60,7 @@ final class StartDeadline {
                     + " unchanged. To continue from it, start with START_TIMEOUT=0, and run 'quorate salvage'. "
                     + Advice.unusable(home));
         }
-        if (isLoading || (!isAlone && !(contact instanceof NodeLink.Contact.None))) {
+        if (isExcused || (!isAlone && !(contact instanceof NodeLink.Contact.None))) {
             sinceNanos = nowNanos;
         }
         if (!hasPassed(nowNanos)) {

@@ -98,6 +98,11 @@ public final class Supervisor<T extends Supervisor.Instance> implements Service 
         }
     }
 
+    /** Whether a role that has failed on this disk has to wait for space. */
+    public static boolean isFull(Path dataDir) {
+        return dataDir.toFile().getUsableSpace() < MIN_FREE_BYTES;
+    }
+
     private void exit(String message) {
         isRunning = false;
         onExit.accept(message);
