@@ -18,16 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,9 +38,6 @@ import picocli.CommandLine.ParameterException;
                     + " every event. Exit codes: 0 no violation, 2 invalid arguments, 3 a guarantee was violated."
         })
 public final class Simulate extends PrintingCommand {
-    /** One search for an injected bug can take as long as all others. Only one run per processor is active. */
-    private static final int MAX_PENDING = 256;
-
     private static final long MILLIS_PER_MINUTE = 60_000;
     private static final int MAX_MINUTES = 24 * 60;
 
@@ -203,20 +196,20 @@ public final class Simulate extends PrintingCommand {
             List<String> lines = new ArrayList<>(file.isPresent() ? Files.readAllLines(file.get()) : List.of());
             BugSearch search = new BugSearch(lines);
             lines.removeIf(line -> !line.startsWith("#"));
-            List<Optional<BugSearch.Detection>> detections = new ArrayList<>();
-            Stream.of(InjectedBug.values())
-                    .gather(Gatherers.mapConcurrent(MAX_PENDING, bug -> Map.entry(bug, search.find(bug))))
-                    .forEachOrdered(result -> {
-                        InjectedBug bug = result.getKey();
-                        Optional<BugSearch.Detection> found = result.getValue();
-                        printDetection(bug, found);
-                        found.or(() -> search.recorded(bug)).ifPresent(each -> lines.add(bug.cliName() + " = " + each));
-                        detections.add(found);
-                    });
+            int code = ExitCode.OK;
+            InjectedBug[] bugs = InjectedBug.values();
+            try (var searches = new ParallelRuns<>(0, bugs.length - 1, number -> search.find(bugs[(int) number]))) {
+                for (InjectedBug bug : bugs) {
+                    Optional<BugSearch.Detection> found = searches.next().orElseThrow();
+                    printDetection(bug, found);
+                    found.or(() -> search.recorded(bug)).ifPresent(each -> lines.add(bug.cliName() + " = " + each));
+                    code = found.isEmpty() ? ExitCode.VIOLATION : code;
+                }
+            }
             if (file.isPresent()) {
                 Files.write(file.get(), lines);
             }
-            return detections.contains(Optional.empty()) ? ExitCode.VIOLATION : ExitCode.OK;
+            return code;
         } catch (IOException e) {
             throw new CommandFailedException("Cannot update the recorded seeds: " + e.getMessage());
         }
@@ -234,35 +227,36 @@ public final class Simulate extends PrintingCommand {
                         found.map(BugSearch.Detection::seed).orElse(-1L)));
     }
 
-    private int runSeeds(Range range, Optional<InjectedBug> bug) {
+    private int runSeeds(Range range, Optional<InjectedBug> bug) throws CommandFailedException {
         long beginNanos = System.nanoTime();
-        LongSummaryStatistics events = new LongSummaryStatistics();
-        LongSummaryStatistics simulatedMillis = new LongSummaryStatistics();
+        long events = 0;
+        long simulatedMillis = 0;
+        long count = 0;
         Coverage covered = new Coverage();
-        long violations = LongStream.rangeClosed(range.first(), range.last())
-                .boxed()
-                .gather(Gatherers.mapConcurrent(
-                        MAX_PENDING, seed -> run(seed, bug).run()))
-                .filter(report -> {
-                    printResult(run(range.first() + events.getCount(), bug), report);
-                    events.accept(report.events());
-                    simulatedMillis.accept(report.simulatedMillis());
-                    covered.add(report.coverage());
-                    return report.failure().isPresent();
-                })
-                .limit(keepGoing ? Long.MAX_VALUE : 1)
-                .count();
+        int code = ExitCode.OK;
+        try (var runs = new ParallelRuns<>(
+                range.first(), range.last(), number -> run(number, bug).run())) {
+            for (Optional<SeedRun.Report> result = runs.next(); result.isPresent(); result = runs.next()) {
+                SeedRun.Report report = result.get();
+                events += report.events();
+                covered.add(report.coverage());
+                simulatedMillis += report.simulatedMillis();
+                printResult(run(range.first() + count++, bug), report);
+                if (report.failure().isPresent()) {
+                    code = ExitCode.VIOLATION;
+                    if (!keepGoing) {
+                        break;
+                    }
+                }
+            }
+        }
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
         out.note("%d seeds in %.1f s: %.0f events per second, %.0f times real time"
-                .formatted(
-                        events.getCount(),
-                        seconds,
-                        events.getSum() / seconds,
-                        simulatedMillis.getSum() / 1e3 / seconds));
+                .formatted(count, seconds, events / seconds, simulatedMillis / 1e3 / seconds));
         if (reportCoverage) {
             CoverageTable.of(covered).forEach(out::note);
         }
-        return violations > 0 ? ExitCode.VIOLATION : ExitCode.OK;
+        return code;
     }
 
     private int runWithTrace(SeedRun run, Path file) throws CommandFailedException {
