@@ -64,6 +64,10 @@ final class ScenarioCluster {
     private long nanos = 1_000 * Now.NANOS_PER_MILLI;
     private ClusterMap map = ClusterMap.EMPTY;
 
+    /** The partitions in the map. Only the first has replicas. */
+    int partitions = 1;
+
+
     ScenarioCluster() {
         this(NoCommands.ENGINE);
     }
@@ -145,7 +149,7 @@ final class ScenarioCluster {
         map = new ClusterMap(
                 map.version() + 1,
                 Optional.of(CLUSTER),
-                1,
+                partitions,
                 configuration.members().size(),
                 configuration.writeQuorum(),
                 Map.of(PARTITION, route),
@@ -155,7 +159,7 @@ final class ScenarioCluster {
 
     /** Gives every worker a partition map with these settings for new configurations. */
     void settings(int replicas, int writeQuorum) {
-        map = new ClusterMap(map.version() + 1, map.cluster(), 1, replicas, writeQuorum, map.routes(), map.workers());
+        map = new ClusterMap(map.version() + 1, map.cluster(), partitions, replicas, writeQuorum, map.routes(), map.workers());
         all().forEach(worker -> worker.act(core -> core.map(map, worker.now())));
     }
 

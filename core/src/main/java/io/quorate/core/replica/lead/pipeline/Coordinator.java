@@ -20,8 +20,10 @@ import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -48,6 +50,10 @@ public final class Coordinator implements LeaderComponent {
 
     final TransactionCounts counts;
     final Map<Integer, Revision> horizons;
+
+    /** What ends each transaction's wait for another partition, so that its gateway hears that it was not applied. */
+    final Set<Runnable> onStepDown = new LinkedHashSet<>();
+
     private final LeaderContext leader;
     private final Replica replica;
     private final WorkerContext context;
@@ -215,5 +221,8 @@ public final class Coordinator implements LeaderComponent {
     @Override
     public void stepDown() {
         pauses.stepDown();
+        List<Runnable> waiting = List.copyOf(onStepDown);
+        onStepDown.clear();
+        waiting.forEach(Runnable::run);
     }
 }

@@ -293,7 +293,14 @@ public final class Transaction {
             TransactionRequest request,
             long untilNanos,
             Consumer<TransactionReply.Records> then) {
+        Runnable abandon = () -> {
+            if (attempt == current) {
+                start();
+            }
+        };
+        coordinator.onStepDown.add(abandon);
         context.calls.send(partition, request, untilNanos, reply -> {
+            coordinator.onStepDown.remove(abandon);
             if (attempt != current) {
                 if (attempt.id != null && reply instanceof TransactionReply.Records) {
                     coordinator.release(attempt.id, partition);
@@ -330,7 +337,13 @@ public final class Transaction {
         if (reason.problem() == Problem.DISK_FULL || context.nanos() >= deadlineNanos) {
             fail(reason);
         } else {
-            context.calls.send(partition, new TransactionRequest.Read(List.of(), 0), deadlineNanos, _ -> start());
+            Runnable again = this::start;
+            coordinator.onStepDown.add(again);
+            context.calls.send(partition, new TransactionRequest.Read(List.of(), 0), deadlineNanos, _ -> {
+                if (coordinator.onStepDown.remove(again)) {
+                    start();
+                }
+            });
         }
     }
 
