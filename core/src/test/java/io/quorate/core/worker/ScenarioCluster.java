@@ -67,7 +67,6 @@ final class ScenarioCluster {
     /** The partitions in the map. Only the first has replicas. */
     int partitions = 1;
 
-
     ScenarioCluster() {
         this(NoCommands.ENGINE);
     }
@@ -159,7 +158,8 @@ final class ScenarioCluster {
 
     /** Gives every worker a partition map with these settings for new configurations. */
     void settings(int replicas, int writeQuorum) {
-        map = new ClusterMap(map.version() + 1, map.cluster(), partitions, replicas, writeQuorum, map.routes(), map.workers());
+        map = new ClusterMap(
+                map.version() + 1, map.cluster(), partitions, replicas, writeQuorum, map.routes(), map.workers());
         all().forEach(worker -> worker.act(core -> core.map(map, worker.now())));
     }
 
