@@ -30,6 +30,9 @@ class SimulationTest {
     /** A few of {@link #SEEDS}, which together have every feature. */
     private static final List<Long> QUICK_SEEDS = List.of(10L, 5L, 3L, 14L);
 
+    /** A fault hits a disk that is behind in about one seed of 300, such as this one. */
+    private static final long DISK_BEHIND_SEED = 510;
+
     private static final int GROWTH_SEEDS = 40;
 
     @Test
@@ -81,7 +84,9 @@ class SimulationTest {
     @Test
     @Tag("background")
     void everyInvariantHoldsAndEveryStepIsHit() throws InterruptedException, ExecutionException {
-        Coverage covered = run(firstSeeds(SEEDS), false);
+        List<Long> seeds = new ArrayList<>(firstSeeds(SEEDS));
+        seeds.add(DISK_BEHIND_SEED);
+        Coverage covered = run(seeds, false);
         assertThat(FaultKind.values()).allMatch(kind -> covered.injected(kind) > 0);
         assertThat(Arrays.stream(Step.values()).filter(step -> covered.hits(step) == 0))
                 .as("protocol steps that no fault hit")
