@@ -30,7 +30,7 @@ class SimulationTest {
     /** A few of {@link #SEEDS}, which together have every feature. */
     private static final List<Long> QUICK_SEEDS = List.of(10L, 5L, 3L, 14L);
 
-    /** A fault hits a disk that is behind in about one seed of 300, such as this one. */
+    /** A fault hits a disk that is behind in fewer than one seed of a hundred, such as this one. */
     private static final long DISK_BEHIND_SEED = 510;
 
     private static final int GROWTH_SEEDS = 40;
