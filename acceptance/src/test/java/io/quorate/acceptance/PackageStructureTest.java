@@ -30,7 +30,7 @@ class PackageStructureTest {
             Map.entry("client", "lock transaction json http timing protocol routing call stream recipe"),
             Map.entry(
                     "core",
-                    "pacing access cluster log collection redis backup transaction message scan activity wire port"
+                    "pacing key access cluster log collection redis backup transaction message scan activity wire port"
                             + " watch controller.state controller.backup controller.liveness controller.leadership"
                             + " controller.placement controller.output controller replica.rules replica.table"
                             + " replica.context replica.response replica.state replica.resource replica.index replica.lock replica.limit"

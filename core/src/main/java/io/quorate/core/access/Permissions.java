@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Grant.Kind;
+import io.quorate.core.key.KeyPrefix;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,8 +16,8 @@ public final class Permissions {
 
     static final Permissions READ_ALL = new Permissions(List.of(new Grant(Kind.READ, "")));
 
-    private final List<Bytes> canRead;
-    private final List<Bytes> canWrite;
+    private final List<KeyPrefix> canRead;
+    private final List<KeyPrefix> canWrite;
     private final boolean writesAll;
     private final boolean monitor;
     private final boolean admin;
@@ -25,7 +26,7 @@ public final class Permissions {
     Permissions(List<Grant> grants) {
         this.canRead = prefixes(grants, Kind.READ);
         this.canWrite = prefixes(grants, Kind.WRITE);
-        this.writesAll = canWrite.contains(Bytes.EMPTY);
+        this.writesAll = canWrite.contains(KeyPrefix.ALL);
         this.monitor = !prefixes(grants, Kind.MONITOR).isEmpty();
         this.admin = !prefixes(grants, Kind.ADMIN).isEmpty();
         this.redisRules = grants.stream()
@@ -34,10 +35,10 @@ public final class Permissions {
                 .toList();
     }
 
-    private static List<Bytes> prefixes(List<Grant> grants, Kind kind) {
+    private static List<KeyPrefix> prefixes(List<Grant> grants, Kind kind) {
         return grants.stream()
                 .filter(grant -> grant.kind() == kind)
-                .map(grant -> Bytes.utf8(grant.prefix()))
+                .map(grant -> KeyPrefix.decode(Bytes.utf8(grant.prefix())))
                 .toList();
     }
 
@@ -73,12 +74,20 @@ public final class Permissions {
         return isRedisOnly() ? redisRules.stream().anyMatch(rules -> rules.hasChannelsWith(prefix)) : canRead(prefix);
     }
 
-    /** Whether all keys with this prefix may be read. A complete key is a prefix too. */
+    public boolean canRead(KeyPrefix prefix) {
+        return canWrite(prefix) || canRead.stream().anyMatch(granted -> granted.covers(prefix));
+    }
+
+    public boolean canWrite(KeyPrefix prefix) {
+        return canWrite.stream().anyMatch(granted -> granted.covers(prefix));
+    }
+
+    /** Whether all keys with this stored prefix may be read, in its database. A stored key is a prefix too. */
     public boolean canRead(Bytes prefix) {
         return canWrite(prefix) || matchesAny(prefix, canRead);
     }
 
-    /** Whether all keys with this prefix may be written. */
+    /** Whether they may be written. */
     public boolean canWrite(Bytes prefix) {
         return writesAll || matchesAny(prefix, canWrite);
     }
@@ -100,7 +109,9 @@ public final class Permissions {
 
     /** Returns the granted prefixes whose keys may be read. */
     public List<Bytes> readablePrefixes() {
-        return Stream.concat(canWrite.stream(), canRead.stream()).toList();
+        return Stream.concat(canWrite.stream(), canRead.stream())
+                .map(KeyPrefix::stored)
+                .toList();
     }
 
     public boolean monitor() {
@@ -116,9 +127,9 @@ public final class Permissions {
         return admin && !isRedisOnly();
     }
 
-    private static boolean matchesAny(Bytes prefix, List<Bytes> granted) {
-        for (Bytes each : granted) {
-            if (prefix.startsWith(each)) {
+    private static boolean matchesAny(Bytes prefix, List<KeyPrefix> granted) {
+        for (KeyPrefix each : granted) {
+            if (each.covers(prefix)) {
                 return true;
             }
         }

@@ -1,5 +1,6 @@
 package io.quorate.core.cluster;
 
+import io.quorate.core.key.Numbering;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,10 @@ public record RedisConfig(
 
     public RedisConfig {
         limits = List.copyOf(limits);
+    }
+
+    public Numbering numbering() {
+        return new Numbering(database);
     }
 
     /** Turns a client's database number into the stored one, or the reverse. */

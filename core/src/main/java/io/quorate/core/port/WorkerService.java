@@ -12,6 +12,7 @@ import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.KeyCounts;
@@ -97,6 +98,11 @@ public interface WorkerService {
     /** Whether Redis commands on keys may run, because the worker knows which database a number stands for. */
     default boolean knowsRedisConfig() {
         return true;
+    }
+
+    /** Returns the numbers of the databases, once the worker {@linkplain #knowsRedisConfig knows them}. */
+    default Numbering numbering() {
+        return Numbering.DEFAULT;
     }
 
     /** Counts what all Redis databases hold, for a controller; empty if a partition cannot tell now. */

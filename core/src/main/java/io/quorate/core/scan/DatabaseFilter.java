@@ -3,24 +3,31 @@ package io.quorate.core.scan;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.ScanOutcome;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Limits the pages of a scan to the keys that its prefix {@link Databases#selects}, and skips other databases unread. */
-public record DatabaseFilter(Bytes prefix) implements UnaryOperator<ScanOutcome.Page> {
-    /** @param page one with its keys, not only their number */
+/**
+ * Limits the pages of a scan to the keys of a prefix. The range of the sharded database encloses the others. A leader ends a
+ * page where one of them begins, so it is skipped unread.
+ */
+public record DatabaseFilter(KeyPrefix prefix) implements UnaryOperator<ScanOutcome.Page> {
     @Override
     public ScanOutcome.Page apply(ScanOutcome.Page page) {
         List<KeyedRecord> records = page.records().stream()
-                .filter(each -> Databases.selects(prefix, each.key()))
+                .filter(each -> prefix.contains(each.key()))
                 .toList();
-        return new ScanOutcome.Page(records, records.size(), page.next().flatMap(this::skip), page.served());
+        int count = page.count() - (page.records().size() - records.size());
+        return new ScanOutcome.Page(records, count, page.next().flatMap(this::skip), page.served());
     }
 
-    private Optional<Bytes> skip(Bytes next) {
-        int database = Databases.of(next);
-        return Optional.of(database == 0 || database == Databases.of(prefix) ? next : Databases.end(database));
+    /** Returns the first position from this one on that is in the prefix's range; empty if there is none. */
+    public Optional<Bytes> skip(Bytes position) {
+        Database database = Database.of(position);
+        return database.isSharded() || prefix.covers(position)
+                ? Optional.of(position)
+                : Optional.of(database.end()).filter(prefix::covers);
     }
 }

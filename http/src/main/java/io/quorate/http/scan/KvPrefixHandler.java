@@ -8,6 +8,7 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Databases;
@@ -141,7 +142,10 @@ public final class KvPrefixHandler {
         }
         Bytes prefix = RequestKeys.prefix(query);
         if (query.flag(ONE_DATABASE)) {
-            scannedCount(exchange, new CountScan(admitScan(), prefix, ScanDetail.KEYS, new DatabaseFilter(prefix)));
+            scannedCount(
+                    exchange,
+                    new CountScan(
+                            admitScan(), prefix, ScanDetail.KEYS, new DatabaseFilter(new KeyPrefix(prefix, false))));
         } else if (String.valueOf(exchange.header("Prefer")).contains(APPROXIMATE)
                 && prefix.equals(Databases.prefix(Databases.of(prefix)))
                 && service.map().partitions() > 0) {
@@ -183,7 +187,8 @@ public final class KvPrefixHandler {
         int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
         Bytes from = Cursors.next(cursor);
         Delimiters delimiters = delimiters(query);
-        UnaryOperator<ScanOutcome.Page> filter = inOneDatabase ? new DatabaseFilter(prefix) : UnaryOperator.identity();
+        UnaryOperator<ScanOutcome.Page> filter =
+                inOneDatabase ? new DatabaseFilter(new KeyPrefix(prefix, false)) : UnaryOperator.identity();
         return () -> new MergedScan(service.map().partitioning(), prefix, from, limit, detail, delimiters, filter);
     }
 

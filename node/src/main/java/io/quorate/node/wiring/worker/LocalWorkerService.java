@@ -17,6 +17,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.MetadataLog.Activity;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.KeyCounts;
@@ -251,6 +252,11 @@ final class LocalWorkerService implements WorkerService {
 
     RedisConfig redisConfig() {
         return health.redis.current();
+    }
+
+    @Override
+    public Numbering numbering() {
+        return redisConfig().numbering();
     }
 
     @Override
