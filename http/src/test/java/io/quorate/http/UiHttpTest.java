@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
@@ -93,6 +95,17 @@ class UiHttpTest {
         assertThat(deleted.status()).isEqualTo(204);
         assertThat(deleted.header("Quorate-Existed")).contains("true");
         assertThat(first.records).isEmpty();
+    }
+
+    @Test
+    void aChangeOfTheTtlIsForwardedButNoMergePatch() throws IOException {
+        first.store(Bytes.utf8("k"), Value.json("v"), new Revision(3, 7));
+        send(port, "PATCH", "/ui/api/kv/k?worker=w1&ttl=90m", JSON);
+        assertThat(first.commands)
+                .containsExactly(new Command.Retime(Bytes.utf8("k"), new Lifetime.For(5_400_000), Condition.ALWAYS));
+        assertThat(send(port, "PATCH", "/ui/api/kv/k?worker=w1&ttl=1s").status()).isEqualTo(400);
+        assertThat(sendBody(port, "PATCH", "/ui/api/kv/k?worker=w1", "{}", "Content-Type: application/merge-patch+json").status()).isEqualTo(400);
+        assertThat(first.commands).hasSize(1);
     }
 
     @Test

@@ -124,6 +124,14 @@ class WriteParametersHttpTest {
     }
 
     @Test
+    void aValueCanKeepItsTtlButACollectionCannot() throws IOException {
+        putJson(port, "/kv/k?ttl=keep", BODY);
+        assertThat(((Command.Put) last()).lifetime()).isEqualTo(new Lifetime.Keep());
+        assertThat(putJson(port, "/collections/k?ttl=keep", "{\"elements\":[{\"value\":\"a\"}]}").text())
+                .contains("A collection cannot keep its TTL");
+    }
+
+    @Test
     void theRemainingTtlIsReturned() throws IOException {
         worker.records.put(
                 Bytes.utf8("k"),

@@ -8,6 +8,7 @@ import static io.quorate.http.exchange.Permission.NONE;
 import static io.quorate.http.exchange.Route.delete;
 import static io.quorate.http.exchange.Route.get;
 import static io.quorate.http.exchange.Route.getWithoutHead;
+import static io.quorate.http.exchange.Route.patch;
 import static io.quorate.http.exchange.Route.post;
 import static io.quorate.http.exchange.Route.put;
 
@@ -182,6 +183,7 @@ public final class ControllerHttp {
                 delete("/ui/api/kv", AUTHENTICATED, active(uiKv::deleteAll)),
                 getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
                 put("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::put)),
+                patch("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::expire)),
                 delete("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::delete)),
                 getWithoutHead("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::elements)),
                 put("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),

@@ -114,6 +114,11 @@ final class UiKvHandler {
         forward(exchange, List.of("worker"), Bytes.EMPTY);
     }
 
+    void expire(Exchange exchange) {
+        exchange.requireJson();
+        forward(exchange, List.of("worker", "ttl"), Bytes.EMPTY);
+    }
+
     /** With {@code raw}, the body is the value. */
     void put(Exchange exchange) {
         List<String> parameters = List.of("worker", "raw", "ttl", WriteParameters.EXPLAIN);
@@ -153,7 +158,7 @@ final class UiKvHandler {
         if (exchange.path().equals(LISTING)) {
             headers.put("Prefer", KvPrefixHandler.APPROXIMATE);
         }
-        if (List.of("PUT", "POST", "DELETE").contains(exchange.method())) {
+        if (List.of("PUT", "POST", "PATCH", "DELETE").contains(exchange.method())) {
             headers.putAll(exchange.headers(CONDITION_HEADERS));
             headers.putAll(exchange.headers(List.of("Content-Type")));
         }

@@ -122,6 +122,9 @@ public record CollectionWrites(CollectionExecutor executor) {
 
     private static Lifetime ttl(WriteParameters parameters, Query query) {
         Optional<String> until = query.text("expiresMillis");
+        if (parameters.ttl().orElse(null) instanceof Lifetime.Keep) {
+            throw ProblemException.badRequest("A collection cannot keep its TTL. Send its expiresMillis instead.");
+        }
         if (until.isEmpty()) {
             return parameters.ttl().orElse(Lifetime.FOREVER);
         }

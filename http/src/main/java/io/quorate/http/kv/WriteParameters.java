@@ -27,6 +27,9 @@ public record WriteParameters(
     static final String W = "w";
     public static final String EXPLAIN = "explain";
 
+    /** The TTL with which a write keeps the key's expiry time, like {@code KEEPTTL} in Redis. */
+    private static final String KEEP = "keep";
+
     private static final int MAX_ACKS = 99;
 
     static WriteParameters of(Exchange exchange, Query query, boolean allowsTtl) {
@@ -71,7 +74,7 @@ public record WriteParameters(
         if (parameter.isPresent() && header.isPresent()) {
             throw ProblemException.badRequest("ttl and Quorate-TTL are mutually exclusive.");
         }
-        return parameter.or(() -> header).map(WriteParameters::ttl);
+        return parameter.or(() -> header).map(text -> text.equals(KEEP) ? new Lifetime.Keep() : ttl(text));
     }
 
     static Lifetime ttl(String text) {
