@@ -41,7 +41,7 @@ function App({ player }) {
   const isAlone = time < run?.detail.revealedAt;
   const inFront = isAlone ? 1 : front % run?.films.length;
   return html`
-    ${useMemo(() => html`<${Header} player=${player} />`, [run])}
+    ${useMemo(() => html`<${Header} player=${player} />`, [run, player.moves || player.time])}
     ${player.notice && html`<p class="banner" role="alert">${player.notice} ${!run && html`<a href="#">Open the first lesson</a>`}</p>`}
     <main aria-busy=${player.pending > 0} data-time=${time}>
       ${!run && !player.notice && html`<p class="muted">Running the simulation…</p>`}
@@ -67,10 +67,13 @@ function App({ player }) {
 
 function Header({ player }) {
   const [copied, setCopied] = useState(null);
-  const copy = async () => {
+  const button = (label, member) => html`<button onClick=${() => copy(member)} aria-live="polite">
+    ${copied?.member === member && copied.url === player.url ? "Copied" : label}
+  </button>`;
+  const copy = async (member) => {
     try {
-      await navigator.clipboard.writeText(location.href);
-      setCopied(player.run);
+      await navigator.clipboard.writeText(player[member]);
+      setCopied({ member, url: player.url });
     } catch {
       player.set({ notice: "This browser blocks clipboard access. Copy the link from the address bar." });
     }
@@ -84,7 +87,8 @@ function Header({ player }) {
       ${player.about.lessons.map(({ name, title }, n) => html`<option value="lesson=${name}">${n + 1}. ${title}</option>`)}
       ${!player.about.exported && html`<option value=${OWN_RUN}>A fresh cluster, no lesson</option>`}
     </select>
-    <button onClick=${copy} aria-live="polite">${copied && copied === player.run ? "Copied" : "Copy link"}</button>
+    ${player.run && button("Copy link", "url")}
+    ${player.link.has("stop") && button("Copy from start", "startUrl")}
   </header>`;
 }
 
@@ -165,7 +169,7 @@ function Particulars({ player, open }) {
 
 const player = new Player(await (await ask("/lab/api/about")).json());
 player.onChange = () => render(html`<${App} player=${player} />`, document.getElementById("app"));
-addEventListener("hashchange", () => player.open(location.hash.slice(1)));
+addEventListener("hashchange", ({ newURL }) => player.open(new URL(newURL).hash.slice(1)));
 addEventListener("resize", player.onChange);
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", player.onChange);
 player.open(location.hash.slice(1));

@@ -12,6 +12,8 @@ const INSTANT = 1e-6;
 const RESERVE_MILLIS = 8_000;
 /** A tab that was hidden goes on where it was. */
 const LONGEST_FRAME_MILLIS = 100;
+/** Browsers limit how often a page may change its URL. */
+const URL_PAUSE_MILLIS = 400;
 
 export const calm = matchMedia("(prefers-reduced-motion: reduce)");
 
@@ -38,6 +40,11 @@ export async function ask(path) {
 
 const momentOf = (stop) => Math.max(0, stop.at - INSTANT);
 
+const textOf = (link) => link.toString().replaceAll("%2C", ",");
+
+/** A lesson opens at its first stop, a failure of the simulation at its end, any other run at its beginning. */
+const startOf = (link, { stops, films }) => (link.has("simulate") ? films.at(-1).end : link.has("lesson") ? momentOf(stops[0]) : 0);
+
 export class Player {
   link = new URLSearchParams();
   run = null;
@@ -59,6 +66,7 @@ export class Player {
   #queue = Promise.resolve();
   #frame = 0;
   #lastFrame = null;
+  #urlTimer = 0;
 
   constructor(about) {
     this.about = about;
@@ -97,6 +105,17 @@ export class Player {
     return this.run.clicks.filter((click) => parseInt(click, 10) <= this.time);
   }
 
+  /** The URL that opens the run at its start. */
+  get startUrl() {
+    return `${location.href.split("#")[0]}#${textOf(this.link)}`;
+  }
+
+  /** The URL that opens the run at this moment. A step has the same number in every build, but not the same time. */
+  get url() {
+    const moment = this.stop ? `step=${this.run.stops.indexOf(this.stop) + 1}` : `at=${this.time}`;
+    return this.time === startOf(this.link, this.run) ? this.startUrl : `${this.startUrl}&${moment}`;
+  }
+
   set(changes) {
     Object.assign(this, changes);
     this.seen = Math.max(this.seen, this.time);
@@ -104,16 +123,20 @@ export class Player {
       this.#frame ||= requestAnimationFrame((now) => this.#advance(now));
     } else {
       this.#lastFrame = null;
+      this.#updateUrl();
     }
     this.onChange();
   }
 
-  /** A lesson opens at its first stop, a failure of the simulation at its end, any other run at its beginning. */
   open(text) {
     const link = new URLSearchParams(text || `lesson=${this.about.lessons[0].name}`);
-    this.#load(() => link, ({ stops, films }) => {
-      const time = link.has("simulate") ? films.at(-1).end : link.has("lesson") ? momentOf(stops[0]) : 0;
-      return { time, seen: 0, playing: !link.has("simulate") };
+    const [step, at] = [link.get("step"), parseFloat(link.get("at"))];
+    link.delete("step");
+    link.delete("at");
+    this.#load(() => link, (run, pace) => {
+      const stop = run.stops[step - 1];
+      const time = stop ? momentOf(stop) : at >= 0 ? Math.min(at, pace.end) : startOf(link, run);
+      return { time, seen: 0, playing: !link.has("simulate") && !(at >= 0) };
     });
   }
 
@@ -166,6 +189,17 @@ export class Player {
     this.set({ time: this.#nextStop() });
   }
 
+  /** Keeps the moment in the address bar and the history. */
+  #updateUrl() {
+    if (this.run && !this.moves && this.pending === 0 && !this.#urlTimer && this.url !== location.href) {
+      history.replaceState(null, "", this.url);
+      this.#urlTimer = setTimeout(() => {
+        this.#urlTimer = 0;
+        this.#updateUrl();
+      }, URL_PAUSE_MILLIS);
+    }
+  }
+
   #nextStop() {
     return this.run.stops.map(momentOf).find((at) => at > this.time) ?? this.pace.end;
   }
@@ -202,10 +236,12 @@ export class Player {
         const notice = build === this.about.build || link.has("lesson") ? "" :
           `This link is from build ${build}, but this lab is build ${this.about.build}. The same seed may produce a different run.`;
         link.set("build", build);
-        const text = link.toString().replaceAll("%2C", ",");
-        const run = simplified(await (await ask(`/lab/api/run?${text}`)).json());
-        history.replaceState(null, "", `#${text}`);
-        this.set({ link, run, pace: paceOf(run.films, run.stops), notice, ...changesOf(run), pending: this.pending - 1 });
+        const run = simplified(await (await ask(`/lab/api/run?${textOf(link)}`)).json());
+        const pace = paceOf(run.films, run.stops);
+        this.set({ link, run, pace, notice, ...changesOf(run, pace), pending: this.pending - 1 });
+        if (this.pending === 0) {
+          history.replaceState(null, "", this.url);
+        }
       } catch (failure) {
         this.set({ notice: failure.message, playing: false, pending: this.pending - 1 });
       }

@@ -165,10 +165,7 @@ class LabPageIT {
                         .toList());
 
         String traces = page.locator(".traces").textContent();
-        page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
-        press("Copy link");
-        page.getByText("Copied").waitFor();
-        try (RunningLab second = new RunningLab(String.valueOf(page.evaluate("navigator.clipboard.readText()")))) {
+        try (RunningLab second = new RunningLab(copy("Copy link"))) {
             second.show(page, "");
             assertThat(page.url()).doesNotStartWith(lab.address);
             assertThat(page.locator(".traces")).hasText(requireNonNull(traces));
@@ -215,12 +212,42 @@ class LabPageIT {
         page.getByLabel("Note or question").fill(words);
         press("Add");
         RunningLab.settle(page);
+        String link = copy("Copy from start");
+        assertThat(link).doesNotContain("step=");
 
-        page.reload();
+        lab.show(page, "#" + URI.create(link).getRawFragment());
 
         page.locator(".guide.waits").getByText(words).waitFor();
         press("Continue");
         page.getByText("1 call checked").first().waitFor();
+    }
+
+    private String copy(String button) {
+        page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+        press(button);
+        page.getByText("Copied").waitFor();
+        return String.valueOf(page.evaluate("navigator.clipboard.readText()"));
+    }
+
+    @Test
+    void aLinkAndTheHistoryKeepTheStepAndTheMoment() throws BadLinkException {
+        lab.show(page, "#lesson=term");
+        page.getByLabel("Speed").selectOption("10");
+        Locator step = page.locator(".guide.waits .progress");
+        page.locator(".guide.waits button").first().click();
+        assertThat(step).containsText("2/");
+        String link = URI.create(copy("Copy link")).getRawFragment();
+        assertThat(Playback.of(new LabLink(link)).stops()).as("quorate lab takes it").isNotEmpty();
+        lab.show(page, "#" + link);
+        assertThat(step).containsText("2/");
+
+        double millis = RunningLab.drag(page, 0.7);
+        assertThat(page).hasURL(Pattern.compile("&at=" + (int) millis));
+        page.getByLabel("Lesson").selectOption("lesson=copies");
+        assertThat(step).containsText("1/");
+        page.goBack();
+        assertThat(page.locator("main")).hasAttribute("data-time", Pattern.compile("^" + (int) millis));
+        assertThat(page.locator(".clock")).containsText("paused");
     }
 
     @Test

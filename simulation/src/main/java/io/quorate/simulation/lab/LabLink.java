@@ -27,8 +27,10 @@ public final class LabLink {
     private static final int MAX_STOP_CHARS = 300;
     private static final long MAX_FAULTY_MILLIS = 24 * 3_600_000;
     private static final int DEFAULT_SEED = 7;
-    private static final Set<String> NAMES =
-            Set.of("build", "seed", "beside", "clicks", "stop", "until", "lesson", "simulate", "faults", "partition");
+
+    /** Only the page reads {@code step} and {@code at}, which say where it opens the run. */
+    private static final Set<String> NAMES = Set.of(
+            "build", "seed", "beside", "clicks", "stop", "until", "lesson", "simulate", "faults", "partition", "step", "at");
 
     private final Map<String, List<String>> parameters = new HashMap<>();
 
