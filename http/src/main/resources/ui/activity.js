@@ -1,10 +1,10 @@
 /** The Activity view: the hottest keys and partitions, the slowest recent requests, and transactions. */
 
 import { html } from "./vendor/htm-preact-standalone.js";
-import { nameOf } from "./api.js";
 import { clockTime, latency, rounded } from "./format.js";
+import { KeyName } from "./names.js";
 import { useOverview } from "./overview.js";
-import { Card, Table, Text } from "./parts.js";
+import { Card, Table } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
 import { hrefOf, keyHref } from "./route.js";
 
@@ -72,7 +72,7 @@ function Transactions() {
 /** @param {{ of: { key?: string, keyBase64?: string } }} properties */
 function KeyLink({ of: { key, keyBase64 } }) {
   const stored = keyBase64 ? { keyBase64 } : key;
-  return stored && html`<a class="mono clamped" href=${keyHref(stored)}><${Text} text=${nameOf(stored)} /></a>`;
+  return stored && html`<a class="mono clamped" href=${keyHref(stored)}><${KeyName} name=${stored} /></a>`;
 }
 
 /** @param {{ partition: number }} properties */

@@ -1,11 +1,15 @@
 /** What the page asks of the controller that served it; it talks to nobody else. */
 
+import { shortened } from "./format.js";
+
 const TIMEOUT_MILLIS = 15_000;
 const COUNTING_MILLIS = 125_000;
 const PREVIEW_CHARS = 160;
 /** A process hears of a new session a moment after it began, and refuses it until then. */
 const HEARING_MILLIS = 200;
 const MOST_TRIES = 10;
+/** The header Date is rounded down to seconds, so it does not show a smaller difference of clocks. */
+const MIN_SKEW_MILLIS = 2_000;
 
 const UNAUTHENTICATED = 401;
 const FORBIDDEN = 403;
@@ -24,6 +28,16 @@ export class Problem extends Error {
     this.retryable = document.retryable ?? false;
   }
 }
+
+/** What the user has entered cannot be sent. */
+export class InvalidInput extends Problem {
+  constructor(detail) {
+    super(0, { title: "Nothing was written", detail, outcome: "not_applied" });
+  }
+}
+
+/** How far the browser's clock is ahead of the cluster's. */
+export let clockAheadMillis = 0;
 
 /** The shortest response time so far, which is about the latency of the network. */
 export let roundTripMillis = Infinity;
@@ -104,6 +118,8 @@ async function request(path, options = {}) {
     });
   }
   roundTripMillis = Math.min(roundTripMillis, performance.now() - started);
+  const aheadMillis = Date.now() - Date.parse(response.headers.get("Date"));
+  clockAheadMillis = Math.abs(aheadMillis) >= MIN_SKEW_MILLIS ? aheadMillis : 0;
   if (response.ok || response.status === 304) {
     return response;
   }
@@ -118,6 +134,11 @@ export async function problemOf(response) {
   } catch {
     return { title: `Status ${response.status}` };
   }
+}
+
+/** Parses a body with users' numbers. One that JavaScript would print differently stays as it is written. */
+export async function exactJson(response) {
+  return JSON.parse(await response.text(), (_, value, { source }) => (typeof value === "number" && String(value) !== source ? JSON.rawJSON(source) : value));
 }
 
 /** The cluster's document, or null when it is still the one with the tag. */
@@ -152,31 +173,26 @@ function encoded(key) {
   return [...atob(key.keyBase64)].map((c) => "%" + c.charCodeAt(0).toString(16).padStart(2, "0")).join("");
 }
 
-/** A key as a text. */
-export function nameOf(key) {
-  return typeof key === "string" ? key : `base64:${key.keyBase64}`;
-}
-
 function kv(key, parameters) {
   const query = queryOf(parameters);
   return `/ui/api/kv/${pathOf(key)}${query && "?" + query}`;
 }
 
 /**
- * Replaces a version of a key, and keeps its TTL unless another is given. Fails if the key has changed since.
+ * Replaces a version of a key, and keeps its TTL unless `ttlMillis` is given. Fails if the key has changed since, unless `isForced`.
  *
  * @param value text, or also bytes if there is a content type
  * @param options `replaces` is the version that was read, or null if the key was missing
  */
 export async function write(key, value, options) {
-  const { replaces, contentType, worker, explain } = options;
+  const { contentType, worker, explain, ttlMillis } = options;
   const started = performance.now();
-  const ttl = ttlOf(options);
+  const ttl = ttlMillis ? ttlOf(ttlMillis) : "keep";
   const response = await ask(kv(key, { worker, explain, ttl, raw: Boolean(contentType) }), {
     method: "PUT",
     headers: {
       ...(contentType ? { "Content-Type": contentType } : JSON_TYPE),
-      ...conditionOf(replaces),
+      ...conditionOf(options),
     },
     body: contentType ? value : JSON.stringify({ value }),
   });
@@ -184,14 +200,20 @@ export async function write(key, value, options) {
   return { ...(await response.json()), created, asked: asked(response), millis: performance.now() - started };
 }
 
-const ttlOf = ({ ttl, replaces }) => ttl || (replaces?.expiresAt && `${Math.max(1, replaces.expiresAt - Date.now())}ms`);
-const conditionOf = (replaces) => (replaces ? { "If-Match": `"${replaces.revision}"` } : { "If-None-Match": "*" });
+const ttlOf = (millis) => (millis < Infinity ? `${millis}ms` : "none");
+const conditionOf = ({ replaces, isForced }) => (isForced ? {} : replaces ? { "If-Match": `"${replaces.revision}"` } : { "If-None-Match": "*" });
+
+/** Changes the TTL of a key. Infinity removes it. */
+export async function expire(key, ttlMillis) {
+  await ask(kv(key, { ttl: ttlOf(ttlMillis) }), { method: "PATCH", headers: JSON_TYPE });
+}
 
 /** Sends a part of an upload. Only the last one has options, which are those of {@link write}. */
 export async function writePart(key, upload, part, elements, options) {
-  await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ upload, part, more: !options, ttl: options && ttlOf(options) })}`, {
+  const expiry = options?.ttlMillis ? { ttl: ttlOf(options.ttlMillis) } : { expiresMillis: options?.replaces?.expiresMillis };
+  await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ upload, part, more: !options, ...expiry })}`, {
     method: "PUT",
-    headers: { ...JSON_TYPE, ...(options && conditionOf(options.replaces)) },
+    headers: { ...JSON_TYPE, ...(options && conditionOf(options)) },
     body: JSON.stringify({ elements }),
   });
 }
@@ -225,7 +247,7 @@ export function readIfPresent(key, worker = "") {
 
 /** A page of the elements of a collection. */
 export async function elements(key, cursor, limit) {
-  return (await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ cursor, limit })}`)).json();
+  return exactJson(await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ cursor, limit })}`));
 }
 
 /** Removes the first of two elements, and adds the second if there is one. A list also needs the index. */
@@ -240,11 +262,10 @@ function expiryOf(left) {
   return left === null ? null : Date.now() + parseInt(left, 10);
 }
 
-/** Deletes a key if it still has this revision. */
+/** Deletes a key, and returns whether it existed. With a revision, it fails if the key has changed. */
 export async function remove(key, worker, revision) {
-  const changed = { title: "Not deleted", detail: `The key has changed since revision ${revision} was shown.`, outcome: "not_applied" };
-  await ask(kv(key, { worker }), { method: "DELETE", headers: { ...JSON_TYPE, "If-Match": `"${revision}"` } })
-    .catch((problem) => Promise.reject(problem.status === CONDITION_FAILED ? new Problem(problem.status, changed) : problem));
+  const response = await ask(kv(key, { worker }), { method: "DELETE", headers: { ...JSON_TYPE, ...(revision && conditionOf({ replaces: { revision } })) } });
+  return response.headers.get("Quorate-Existed") === "true";
 }
 
 /** Deletes a page of the keys with a prefix. */
@@ -258,20 +279,18 @@ function asked(response) {
 
 /** A page of the cluster's keys that begin with a prefix, and when they expire by the clock here. */
 export async function list(prefix, cursor, limit, delimiters, oneDatabase = false) {
-  const response = await ask(`/ui/api/kv?${queryOf({ prefix, cursor, limit, delimiters, oneDatabase: oneDatabase && "true" })}`);
-  const page = await response.json();
-  const aheadMillis = Date.now() - Date.parse(response.headers.get("Date"));
+  const page = await (await ask(`/ui/api/kv?${queryOf({ prefix, cursor, limit, delimiters, oneDatabase: oneDatabase && "true" })}`)).json();
   const prefixes = page.prefixes?.map((group) => group.prefix ?? { keyBase64: group.prefixBase64 });
-  return { cursor: page.cursor, prefixes, items: page.items.map((item) => itemOf(item, aheadMillis)) };
+  return { cursor: page.cursor, prefixes, items: page.items.map(itemOf) };
 }
 
-function itemOf(item, aheadMillis) {
+function itemOf(item) {
   return {
     key: item.key ?? { keyBase64: item.keyBase64 },
     size: item.size,
     contentType: item.contentType,
     collection: item.collection,
-    expiresAt: item.expiresMillis === undefined ? null : item.expiresMillis + aheadMillis,
+    expiresAt: item.expiresMillis === undefined ? null : item.expiresMillis + clockAheadMillis,
   };
 }
 
@@ -286,7 +305,7 @@ export async function keysOf(worker, prefix, cursor, limit) {
   return { ...page, items: page.keys.map((key) => ({ key })) };
 }
 
-function queryOf(parameters) {
+export function queryOf(parameters) {
   return Object.entries(parameters).filter(([, value]) => value).map(([name, value]) => `${name}=${encoded(value)}`).join("&");
 }
 
@@ -304,8 +323,7 @@ export function previewOf({ value, valueBase64, collection }) {
   if (collection) {
     return `${collection.type}, ${collection.length.toLocaleString()} ${collection.length === 1 ? "element" : "elements"}`;
   }
-  const text = value ?? `base64:${valueBase64}`;
-  return text.length > PREVIEW_CHARS ? `${text.slice(0, PREVIEW_CHARS).replace(/[\ud800-\udbff]$/, "")}…` : text;
+  return shortened(value ?? `base64:${valueBase64}`, PREVIEW_CHARS);
 }
 
 /** The workers for somebody who does not see how the cluster stands: by the map, which everybody may read. */

@@ -9,7 +9,7 @@ import { decode, headlineOf, recount } from "./cluster.js";
 import { DataView } from "./data.js";
 import { OverviewView } from "./overview.js";
 import { redisDatabaseOf } from "./redis.js";
-import { hrefOf, useRoute } from "./route.js";
+import { hasUnsavedWork, hrefOf, useRoute } from "./route.js";
 import { SearchView } from "./search.js";
 import { Account, Limits, rightsOf, SignIn, useSession } from "./session.js";
 import { useTitle } from "./status.js";
@@ -86,14 +86,17 @@ function useCluster(monitor) {
   return state;
 }
 
+/** The page starts afresh for each user. If a session ends during an edit, the page stays, hidden, until the user is back. */
 function App() {
   const [session, become] = useSession();
-  if (session === null) {
-    return null;
+  const page = useRef({ number: 0, owner: null, session: null }).current;
+  if (session?.grants) {
+    const isOther = session.user !== page.session?.user && (!hasUnsavedWork() || (session.user && page.owner && session.user !== page.owner));
+    Object.assign(page, { number: page.number + (isOther ? 1 : 0), owner: session.user ?? (isOther ? null : page.owner), session });
   }
-  return session.grants
-    ? html`<${Page} key=${session.user} session=${session} onSession=${become} />`
-    : html`<${SignIn} ...${session} onSignedIn=${become} />`;
+  return session && html`
+    ${(session.grants || hasUnsavedWork()) && html`<div key=${page.number} hidden=${!session.grants}><${Page} session=${page.session} onSession=${become} /></div>`}
+    ${!session.grants && html`<${SignIn} ...${session} onSignedIn=${become} />`}`;
 }
 
 function Page({ session, onSession }) {
@@ -139,7 +142,7 @@ function Header({ cluster, dataPrefix, headline, views, view, children }) {
     <img src="/ui/icon.svg" alt="" width="32" height="32" />
     <h1>Quorate</h1>
     <nav class="views" aria-label="Views">
-      ${views.map((each) => html`<a href=${hrefOf(each.path, each.path === "data" ? { prefix: dataPrefix } : {})} aria-current=${each === view ? "page" : null}>${each.title}</a>`)}
+      ${views.map((each) => html`<a href=${hrefOf(each.path, each.path === "data" ? { prefix: dataPrefix || null } : {})} aria-current=${each === view ? "page" : null}>${each.title}</a>`)}
     </nav>
     ${cluster && html`<p class="muted cluster">
       <span>controller <b>${cluster.controller.id}</b></span>

@@ -5,7 +5,7 @@ export const MAX_SHOWN_CHARS = 32_768;
 export const MAX_DUMPED_BYTES = 4_096;
 const BYTES_PER_LINE = 16;
 const MAX_INDENT_LEVELS = 20;
-const JSON_TOKEN = /"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:"]+/g;
+const JSON_TOKEN = /"[^"\\]*(?:\\.?[^"\\]*)*"?|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:"]+/g;
 
 /** @typedef {{ value?: string, valueBase64?: string }} Stored */
 
@@ -14,40 +14,37 @@ export function bytesOf({ value, valueBase64 = "" }) {
   return value === undefined ? Uint8Array.from(atob(valueBase64), (char) => char.charCodeAt(0)) : new TextEncoder().encode(value);
 }
 
+/** @param {Uint8Array} bytes */
+export const toBase64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+
 /**
  * @param {Uint8Array} bytes
+ * @param {boolean} [isCut] whether they may end within a character
  * @returns {string | undefined} nothing unless they are UTF-8
  */
-export function textOf(bytes) {
+export function textOf(bytes, isCut = false) {
   try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
+    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes, { stream: isCut });
   } catch {
     return undefined;
   }
 }
 
-/**
- * Whether a text field keeps the text unchanged. It would replace carriage returns, and hide other control characters.
- *
- * @param {string | undefined} text
- * @returns {text is string}
- */
-export const isPlainText = (text) => text !== undefined && !/(?![\n\t])\p{Cc}/u.test(text);
+/** @param {string} text */
+export function isJsonContainer(text) {
+  try {
+    return /^\s*[{[]/.test(text) && Boolean(JSON.parse(text));
+  } catch {
+    return false;
+  }
+}
 
 /**
- * Indents a JSON object or array. Unlike parsing and printing, this keeps large numbers and repeated members as they are.
+ * Indents JSON, or its beginning. Unlike parsing and printing, this keeps large numbers and repeated members as they are.
  *
  * @param {string} text
- * @returns {string | undefined} nothing for any other text
  */
-export function formattedJson(text) {
-  try {
-    if (!/^\s*[{[]/.test(text) || !JSON.parse(text)) {
-      return undefined;
-    }
-  } catch {
-    return undefined;
-  }
+export function indented(text) {
   let level = 0;
   const newLine = () => `\n${"  ".repeat(Math.min(level, MAX_INDENT_LEVELS))}`;
   let formatted = "";

@@ -2,6 +2,7 @@
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
+import { fromInput, toInput } from "./names.js";
 import { Card, Failure, Text } from "./parts.js";
 
 const TYPING_MILLIS = 200;
@@ -19,18 +20,18 @@ export function Copies({ workers, partitions, prefix, wanted }) {
 
   const look = async () => {
     const mine = ++round.current;
-    const found = key === "" ? {} : await api.locate(key).then((located) => ({ place: located }), (failed) => ({ problem: failed }));
+    const found = key === "" ? {} : await api.locate(fromInput(key)).then((located) => ({ place: located }), (failed) => ({ problem: failed }));
     if (mine !== round.current) {
       return;
     }
     setFound(found);
     setAnswers({});
     holdersOf(found.place).forEach(async (id) => {
-      const answer = await api.read(key, id, "local").catch((failed) => ({ problem: failed }));
+      const answer = await api.read(fromInput(key), id, "local").catch((failed) => ({ problem: failed }));
       setAnswers((before) => (mine === round.current ? { ...before, [id]: answer } : before));
     });
   };
-  useEffect(() => setKey((typed) => wanted?.key ?? typed), [wanted]);
+  useEffect(() => setKey((typed) => (wanted ? toInput(wanted.key) : typed)), [wanted]);
   useEffect(() => {
     const timer = setTimeout(look, TYPING_MILLIS);
     return () => clearTimeout(timer);
@@ -45,7 +46,7 @@ export function Copies({ workers, partitions, prefix, wanted }) {
   return html`<${Card} title="Replicas of a key" name="copies" aside=${html`<p class="hint" role="status">${summaryOf(place, Object.values(answers))}</p>`}>
     <form class="row" onSubmit=${submit}>
       <input class="mono" aria-label="Key" required autocomplete="off" spellcheck="false" placeholder="${prefix}demo-key"
-        value=${api.nameOf(key)} onInput=${(event) => setKey(event.target.value)} />
+        value=${key} onInput=${(event) => setKey(event.target.value)} />
       <button>Read all</button>
     </form>
     ${problem && html`<${Failure} problem=${problem} />`}

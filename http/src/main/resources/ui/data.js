@@ -1,14 +1,15 @@
 /** The Data view: a browser of keys. Its whole state is in the URL. */
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { list, nameOf } from "./api.js";
+import { list } from "./api.js";
 import { KeyPanel } from "./key.js";
 import { DELIMITERS, Listing } from "./listing.js";
+import { bytesOfKey, fromInput, nameOf, toInput } from "./names.js";
 import { Card, Field, Text, WorkerChoice } from "./parts.js";
 import { usePoll } from "./poll.js";
 import { redisDatabaseOf } from "./redis.js";
 import { PrefixActions } from "./prefix.js";
-import { hrefOf, keyIn } from "./route.js";
+import { hrefOf, keyIn, replaceRoute, useTyped } from "./route.js";
 import { firstPrefixOf } from "./session.js";
 import { Watch } from "./watch.js";
 
@@ -20,7 +21,7 @@ const MAX_DATABASES = 256;
 const DATABASES = "{redis:";
 const DATABASE = /^\{redis:([1-9]\d{0,2})\}/;
 
-/** @typedef {import("./route.js").Key} Key */
+/** @typedef {import("./names.js").Key} Key */
 /** @typedef {{ target: HTMLInputElement }} Input */
 
 /** @param {Key} key */
@@ -38,7 +39,10 @@ const inDatabase = (database, text) => (databaseOf(text) ? text : database + tex
  * @param {string[]} granted prefixes
  * @param {Key} key
  */
-const covers = (granted, key) => granted.some((prefix) => (typeof key === "string" ? key : atob(key.keyBase64)).startsWith(prefix));
+function covers(granted, key) {
+  const bytes = bytesOfKey(key);
+  return granted.some((prefix) => bytesOfKey(prefix).every((byte, at) => byte === bytes[at]));
+}
 
 /**
  * Returns the prefixes of the Redis databases in use, other than 0.
@@ -54,43 +58,50 @@ async function databasesIn(readable) {
 
 /** @param {import("./overview.js").ViewProperties} properties */
 export function DataView({ workers, rights, query }) {
-  const prefix = keyIn(query, "prefix") || firstPrefixOf(rights);
+  const prefix = keyIn(query, "prefix") ?? firstPrefixOf(rights);
   const selected = keyIn(query, "key");
   const worker = query.get("worker") ?? "";
   const isTree = !query.has("flat") && !worker;
   const [changes, setChanges] = useState(0);
   const onChanged = () => setChanges((/** @type {number} */ count) => count + 1);
   const used = usePoll(() => databasesIn(rights.reads), DATABASE_POLL_MILLIS).value ?? [];
-  const here = (/** @type {Record<string, Key>} */ changed) => hrefOf("data", { prefix, key: selected, worker, flat: query.get("flat") ?? "", ...changed });
+  /** @type {Here} */
+  const here = (changed) => hrefOf("data", { prefix: keyIn(query, "prefix"), key: selected, worker: worker || null, flat: query.get("flat"), ...changed });
   const database = databaseOf(prefix);
+  const inUrl = toInput(prefix).slice(database.length);
+  const [typed, setTyped] = useTyped(inUrl);
+  useEffect(() => {
+    const timer = typed === inUrl ? 0 : setTimeout(() => replaceRoute(here({ prefix: fromInput(inDatabase(database, typed)) })), TYPING_MILLIS);
+    return () => clearTimeout(timer);
+  }, [typed, query]);
   const parts = typeof prefix === "string" ? (prefix.slice(database.length).match(new RegExp(`[^${DELIMITERS}]*[${DELIMITERS}]`, "g")) ?? []) : [];
   // A deletion keeps the databases that such a prefix matches without naming them, so the list omits them too.
   const oneDatabase = prefix !== "" && (DATABASES.startsWith(nameOf(prefix)) || /^\{redis:\d+$/.test(nameOf(prefix)));
   const hasNavigated = useRef(false);
   const identity = JSON.stringify([prefix, isTree, worker]);
   return html`
-    <div class="wide browser ${selected ? "has-key" : ""}" onClick=${() => (hasNavigated.current = true)}>
+    <div class="wide browser ${selected === null ? "" : "has-key"}" onClick=${() => (hasNavigated.current = true)}>
       <${Card} title="Keys" name="keys" aside=${html`<${Path} database=${database} parts=${parts} here=${here} />`}>
-        <${Filters} prefix=${prefix} used=${used} workers=${workers} worker=${worker} isTree=${isTree} here=${here} />
+        <${Filters} prefix=${prefix} typed=${typed} onTyped=${setTyped} used=${used} workers=${workers} worker=${worker} isTree=${isTree} here=${here} />
         ${rights.reads.length > 1 && !rights.reads.includes("") && html`<p class="hint">Your prefixes:
           ${rights.reads.map((granted) => html` <a href=${here({ prefix: granted })}><code><${Text} text=${granted} /></code></a>`)}
         </p>`}
         ${worker && html`<p class="hint">Keys in the replicas on ${worker}.</p>`}
         <${Listing} key=${identity} prefix=${prefix} isTree=${isTree} oneDatabase=${oneDatabase} worker=${worker} selected=${selected} changes=${changes} takesFocus=${hasNavigated.current} hrefOf=${here}
           omitted=${database + (isTree ? parts.join("") : "")} hidden=${used.length > 0 ? [DATABASES, database] : []} />
-        ${!worker && html`<${PrefixActions} key=${`+${identity}`} prefix=${prefix} oneDatabase=${oneDatabase} onChanged=${onChanged}
+        ${!worker && html`<${PrefixActions} key=${`+${toInput(prefix)}`} prefix=${prefix} oneDatabase=${oneDatabase} disabled=${typed !== inUrl} onChanged=${onChanged}
           mayDelete=${prefix !== database && covers(rights.writes, prefix)} />`}
       <//>
       <div class="state">
-        ${selected
-          ? html`<${KeyPanel} key=${JSON.stringify(selected)} name=${selected} mayWrite=${covers(rights.writes, selected)} closeHref=${here({ key: "" })} onChanged=${onChanged} />`
+        ${selected !== null
+          ? html`<${KeyPanel} key=${JSON.stringify(selected)} name=${selected} mayWrite=${covers(rights.writes, selected)} closeHref=${here({ key: null })} changes=${changes} onChanged=${onChanged} />`
           : html`<${OpenKey} database=${database} here=${here} />`}
-        <${Watch} first=${typeof prefix === "string" ? prefix : ""} onOpen=${(/** @type {Key} */ key) => location.assign(here({ key }))} />
+        <${Watch} first=${toInput(prefix)} onOpen=${(/** @type {Key} */ key) => location.assign(here({ key }))} />
       </div>
     </div>`;
 }
 
-/** @typedef {(changed: Record<string, Key>) => string} Here Returns the URL of this view with some parameters changed. */
+/** @typedef {(changed: Record<string, Key | null>) => string} Here Returns the URL of this view with some parameters changed. */
 
 /** @param {{ database: string, parts: string[], here: Here }} properties */
 function Path({ database, parts, here }) {
@@ -100,40 +111,30 @@ function Path({ database, parts, here }) {
   </nav>`;
 }
 
-/** @param {{ prefix: Key, used: string[], workers: import("./overview.js").Worker[], worker: string, isTree: boolean, here: Here }} properties */
-function Filters({ prefix, used, workers, worker, isTree, here }) {
+/** @param {{ prefix: Key, typed: string, onTyped: (text: string) => void, used: string[], workers: import("./overview.js").Worker[], worker: string, isTree: boolean, here: Here }} properties */
+function Filters({ prefix, typed, onTyped, used, workers, worker, isTree, here }) {
   const database = databaseOf(prefix);
-  const inUrl = nameOf(prefix).slice(database.length);
-  const [typed, setTyped] = useState(/** @type {string | null} */ (null));
-  const latest = useRef(here);
-  latest.current = here;
-  useEffect(() => {
-    const timer = typed !== null && typed !== inUrl ? setTimeout(() => location.replace(latest.current({ prefix: inDatabase(database, typed) })), TYPING_MILLIS) : 0;
-    return () => clearTimeout(timer);
-  }, [typed]);
-  const go = (/** @type {Record<string, Key>} */ changed) => location.assign(here(changed));
+  const go = (/** @type {Record<string, Key | null>} */ changed) => location.assign(here(changed));
   const swapped = redisDatabaseOf(workers);
   const databases = [...new Set(["", `{redis:${swapped || 1}}`, database, ...used])].map((each) => {
     const stored = Number(DATABASE.exec(each)?.[1] ?? 0);
     return { each, number: stored === 0 || stored === swapped ? swapped - stored : stored };
   });
-  // What was typed is shown until the URL changes in another way.
-  useEffect(() => setTyped((/** @type {string | null} */ text) => (text === inUrl || document.activeElement?.matches("input[type=search]") ? text : null)), [inUrl, database]);
   return html`<div class="filters" role="search">
     <${Field} label="Redis database">
-      ${(/** @type {string} */ id) => html`<select id=${id} value=${database} onChange=${(/** @type {Input} */ { target }) => go({ prefix: target.value, key: "" })}>
+      ${(/** @type {string} */ id) => html`<select id=${id} value=${database} onChange=${(/** @type {Input} */ { target }) => go({ prefix: target.value, key: null })}>
         ${databases.sort((one, other) => one.number - other.number).map(({ each, number }) => html`<option value=${each}>${each ? number : `${number} and HTTP`}</option>`)}
       </select>`}
     <//>
     <${Field} label="Prefix">
       ${(/** @type {string} */ id) => html`<input id=${id} class="mono" type="search" autocomplete="off" spellcheck="false" placeholder="all keys"
-        value=${typed ?? inUrl} onInput=${(/** @type {Input} */ { target }) => setTyped(target.value)} />`}
+        value=${typed} onInput=${(/** @type {Input} */ { target }) => onTyped(target.value)} />`}
     <//>
     <${Field} label="Stored on">
-      ${(/** @type {string} */ id) => html`<${WorkerChoice} id=${id} workers=${workers} value=${worker} onChange=${(/** @type {string} */ chosen) => go({ worker: chosen })} any="all workers" />`}
+      ${(/** @type {string} */ id) => html`<${WorkerChoice} id=${id} workers=${workers} value=${worker} onChange=${(/** @type {string} */ chosen) => go({ worker: chosen || null })} any="all workers" />`}
     <//>
     <label class="check">
-      <input type="checkbox" checked=${isTree} disabled=${Boolean(worker)} onChange=${(/** @type {Input} */ { target }) => go({ flat: target.checked ? "" : "yes" })} />
+      <input type="checkbox" checked=${isTree} disabled=${Boolean(worker)} onChange=${(/** @type {Input} */ { target }) => go({ flat: target.checked ? null : "yes" })} />
       Group at : and /
     </label>
   </div>`;
@@ -143,7 +144,7 @@ function Filters({ prefix, used, workers, worker, isTree, here }) {
 function OpenKey({ database, here }) {
   const submit = (/** @type {Event & { target: HTMLFormElement }} */ event) => {
     event.preventDefault();
-    location.assign(here({ key: inDatabase(database, String(new FormData(event.target).get("key"))) }));
+    location.assign(here({ key: fromInput(inDatabase(database, String(new FormData(event.target).get("key")))) }));
   };
   return html`<${Card} title="Open or create a key">
     <form class="row" onSubmit=${submit}>

@@ -1,36 +1,61 @@
 /** Edits or removes one element of a Redis collection. */
 
-import { html, useLayoutEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { editElement } from "./api.js";
-import { Failure, Field, Results, useRequest } from "./parts.js";
+import { html, useLayoutEffect, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
+import { clockAheadMillis, editElement } from "./api.js";
+import { bytesOf, toBase64 } from "./bytes.js";
+import { bytesOfDraft, DraftField, draftOf, isChanged } from "./draft.js";
+import { Failure, Results, useRequest } from "./parts.js";
+import { useUnsavedEdit } from "./route.js";
+import { parseTtl, TtlField } from "./ttl.js";
 
 /** @typedef {import("./elements.js").Element} Element */
+/** @typedef {Record<string, import("./draft.js").Draft>} Drafts By the name of a part, such as `field` or `value`. */
 
 /**
- * An entry of a stream can only be removed. A field keeps its TTL.
+ * @param {Element} element
+ * @returns {Drafts}
+ */
+function draftsOf(element) {
+  const parts = Object.keys(element).filter((part) => part !== "fields" && part !== "expiresMillis").map((part) => part.replace(/Base64$/, ""));
+  return Object.fromEntries(parts.map((part) => [part, draftOf(bytesOf({ value: element[part], valueBase64: element[`${part}Base64`] }))]));
+}
+
+/**
+ * An entry of a stream can only be removed. A field keeps its TTL unless another is entered.
  *
- * @param {{ name: import("./route.js").Key, element: Element, index: number, onDone: () => void }} properties
+ * @param {{ name: import("./names.js").Key, element: Element, index: number, onDone: (notice?: string) => void }} properties
  */
 export function ElementEditor({ name, element, index, onDone }) {
-  const [draft, setDraft] = useState(element);
+  const original = useMemo(() => draftsOf(element), []);
+  /** @type {[Drafts, (drafts: Drafts) => void]} */
+  const [drafts, setDrafts] = useState(original);
+  const [ttl, setTtl] = useState("");
   const [state, run] = useRequest();
   const form = useRef(null);
   // A later effect could take the focus from a field that the user has already chosen.
-  useLayoutEffect(() => void form.current.querySelector("textarea").focus(), []);
+  useLayoutEffect(() => void form.current.querySelector("textarea, button").focus(), []);
+  const parts = Object.entries(drafts);
+  useUnsavedEdit(ttl !== "" || parts.some(([part, draft]) => isChanged(draft, original[part])));
   const isEntry = "fields" in element;
-  const parts = Object.keys(element).filter((part) => part !== "fields" && part !== "expiresMillis");
-  const send = (/** @type {Element[]} */ pair) => run(() => editElement(name, index, pair).then(onDone));
-  return html`<div class="element-editor" role="group" aria-label="Element" ref=${form}>
-    ${parts.map((part) => html`<${Field} label=${part.replace(/Base64$/, " (Base64)")}>
-      ${(/** @type {string} */ id) => html`<textarea id=${id} class="mono" spellcheck=${false} readonly=${isEntry}
-        rows=${part.startsWith("value") ? 4 : 1} value=${draft[part]}
-        onInput=${(/** @type {{ target: HTMLTextAreaElement }} */ { target }) => setDraft({ ...draft, [part]: target.value })} />`}
-    <//>`)}
+  const submit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    run(async () => {
+      const millis = parseTtl(ttl);
+      const expiresMillis = millis === undefined ? element.expiresMillis : Date.now() - clockAheadMillis + millis;
+      const edited = Object.fromEntries(parts.map(([part, draft]) => [`${part}Base64`, toBase64(bytesOfDraft(draft))]));
+      await editElement(name, index, [element, expiresMillis < Infinity ? { ...edited, expiresMillis } : edited]);
+      onDone("Saved.");
+    });
+  };
+  return html`<form class="element-editor" aria-label="Element" ref=${form} onSubmit=${submit}>
+    ${parts.map(([part, draft]) => html`<${DraftField} label=${part} draft=${draft} rows=${part === "value" ? 4 : 1} isReadOnly=${isEntry || state.busy}
+      onChange=${(/** @type {import("./draft.js").Draft} */ changed) => setDrafts({ ...drafts, [part]: changed })} />`)}
+    ${drafts.field && html`<${TtlField} value=${ttl} placeholder="unchanged" onChange=${setTtl} />`}
     <p class="confirm">
-      ${!isEntry && html`<button type="button" class="primary" disabled=${state.busy} onClick=${() => send([element, draft])}>Save</button>`}
-      <button type="button" class="danger" disabled=${state.busy} onClick=${() => send([element])}>Remove element</button>
-      <button type="button" onClick=${onDone}>Cancel</button>
+      ${!isEntry && html`<button class="primary" disabled=${state.busy}>Save</button>`}
+      <button type="button" class="danger" disabled=${state.busy} onClick=${() => run(() => editElement(name, index, [element]).then(() => onDone("Removed.")))}>Remove element</button>
+      <button type="button" onClick=${() => onDone()}>Cancel</button>
     </p>
     <${Results}>${state.problem && html`<${Failure} problem=${state.problem} />`}<//>
-  </div>`;
+  </form>`;
 }

@@ -1,15 +1,13 @@
 /** The elements of a Redis collection, one page at a time. */
 
 import { html, useMemo, useState } from "./vendor/htm-preact-standalone.js";
-import { elements, previewOf } from "./api.js";
+import { clockAheadMillis, elements, previewOf } from "./api.js";
 import { bytesOf } from "./bytes.js";
-import { ElementEditor } from "./element-editor.js";
 import { Text, TimeLeft } from "./parts.js";
 import { PollStatus, usePoll } from "./poll.js";
 import { Value } from "./value.js";
 
 const PAGE_SIZE = 25;
-const CHUNKS_PER_READ = 128;
 const POLL_MILLIS = 2_000;
 
 /** The most fields of a stream entry that are shown. */
@@ -17,28 +15,21 @@ const MAX_FIELDS = 20;
 
 /** @typedef {Record<string, any>} Element */
 /** @typedef {{ cursor?: string, before: number, revision?: string }} Position */
+/** @typedef {false | ((edited: { element: Element, index: number }) => void)} OnEdit */
 
-/** @param {{ name: string | { keyBase64: string }, mayWrite: boolean }} properties */
-export function Elements({ name, mayWrite }) {
-  const [edited, setEdited] = useState(/** @type {{ element: Element, index: number } | null} */ (null));
+/** @param {{ name: import("./names.js").Key, changes?: number, onEdit?: OnEdit }} properties */
+export function Elements({ name, changes, onEdit }) {
   const [trail, setTrail] = useState(/** @type {Position[]} */ ([{ before: 0 }]));
   const { cursor, before, revision } = trail[trail.length - 1];
-  const polled = usePoll(() => elements(name, cursor, PAGE_SIZE), POLL_MILLIS, [name, cursor], true);
+  const polled = usePoll(() => elements(name, cursor, PAGE_SIZE), POLL_MILLIS, [cursor, changes], true);
   const page = polled.value;
   const count = page?.elements.length ?? 0;
   const next = () => setTrail([...trail, { cursor: page.cursor, before: before + count, revision: page.revision }]);
   const hasPages = trail.length > 1 || page?.cursor;
-  const edit = (/** @type {Element} */ element) => setEdited({ element, index: before + page.elements.indexOf(element) });
-  if (edited) {
-    const onDone = () => {
-      setEdited(null);
-      polled.refresh();
-    };
-    return html`<${ElementEditor} name=${name} ...${edited} onDone=${onDone} />`;
-  }
+  const edit = onEdit && ((/** @type {Element} */ element) => onEdit({ element, index: before + page.elements.indexOf(element) }));
   return html`<div class="elements">
     <${PollStatus} polled=${polled} />
-    ${count > 0 && html`<${Tables} page=${page.elements} onEdit=${mayWrite && !page.truncated && edit} />`}
+    ${count > 0 && html`<${Tables} page=${page.elements} onEdit=${!page.truncated && edit} />`}
     ${page && revision && page.revision !== revision &&
     html`<p class="hint">The collection has changed since the previous page, so elements may be skipped or repeated.</p>`}
     ${page?.truncated && html`<p class="hint">Elements of more than 1 MiB are cut to their first 4 KiB. <code>quorate get</code> prints them whole.</p>`}
@@ -49,27 +40,6 @@ export function Elements({ name, mayWrite }) {
       <button type="button" disabled=${!page?.cursor} onClick=${next}>Next</button>
     </nav>`}
   </div>`;
-}
-
-/**
- * Reads a string of more than 1 MiB, which is stored in chunks.
- *
- * @param {string | { keyBase64: string }} name
- */
-export async function largeString(name) {
-  let page = await elements(name, undefined, CHUNKS_PER_READ);
-  const { revision, length } = page;
-  const whole = new Uint8Array(length);
-  while (page.revision === revision && page.type === "string") {
-    for (const { offset, bytes, bytesBase64 } of page.elements) {
-      whole.set(bytesOf({ value: bytes, valueBase64: bytesBase64 }), offset);
-    }
-    if (!page.cursor) {
-      return whole;
-    }
-    page = await elements(name, page.cursor, CHUNKS_PER_READ);
-  }
-  throw new Error("The key changed while it was read. Try again.");
 }
 
 /**
@@ -98,7 +68,7 @@ function Tables({ page, onEdit }) {
       <tbody>
         ${rows.map((row) => html`<tr>
           ${names.map((name) => html`<td class="mono"><${Part} element=${row} name=${name} /></td>`)}
-          ${hasTtls && html`<td class="nowrap">${"expiresMillis" in row ? html`<${TimeLeft} until=${row.expiresMillis} />` : "none"}</td>`}
+          ${hasTtls && html`<td class="nowrap">${"expiresMillis" in row ? html`<${TimeLeft} until=${row.expiresMillis + clockAheadMillis} />` : "none"}</td>`}
           ${onEdit && isEditable(names) &&
           html`<td class="action"><button type="button" class="quiet" onClick=${() => onEdit(row)}>${row.fields ? "Remove…" : "Edit…"}</button></td>`}
         </tr>`)}
@@ -116,7 +86,7 @@ function Tables({ page, onEdit }) {
 function Part({ element, name }) {
   const part = element[name];
   const [isOpen, setOpen] = useState(false);
-  const stored = { value: Array.isArray(part) ? "" : part?.toString(), valueBase64: element[`${name}Base64`], collection: undefined };
+  const stored = { value: Array.isArray(part) ? "" : (part?.rawJSON ?? part)?.toString(), valueBase64: element[`${name}Base64`], collection: undefined };
   const bytes = useMemo(() => isOpen && bytesOf(stored), [isOpen, stored.value, stored.valueBase64]);
   if (Array.isArray(part)) {
     return html`${part.slice(0, MAX_FIELDS).map((pair) => html`<div class="pair">

@@ -1,6 +1,6 @@
 /** Follows the changes of keys: one request that goes on, and another from the last position whenever it ends. */
 
-import { isRefusal, Problem, problemOf, stillSignedIn } from "./api.js";
+import { isRefusal, Problem, problemOf, queryOf, stillSignedIn } from "./api.js";
 
 /** A heartbeat comes every 5 s: a connection that is silent for longer is a lost one. */
 const SILENCE_MILLIS = 15_000;
@@ -79,7 +79,7 @@ async function stay(prefix, position, stopped, take) {
   stopped.addEventListener("abort", leave);
   heard();
   try {
-    const response = await fetch(target(prefix, position), {
+    const response = await fetch(`/ui/api/watch?${queryOf({ prefix, from: position })}`, {
       cache: "no-store",
       headers: { Accept: "application/x-ndjson" },
       signal: request.signal,
@@ -106,12 +106,6 @@ async function stay(prefix, position, stopped, take) {
     stopped.removeEventListener("abort", leave);
     request.abort();
   }
-}
-
-function target(prefix, position) {
-  const query = new URLSearchParams();
-  Object.entries({ prefix, from: position }).forEach(([name, value]) => value && query.set(name, value));
-  return `/ui/api/watch?${query}`;
 }
 
 /** The lines of a body; one that the body broke off in the middle of is none. */

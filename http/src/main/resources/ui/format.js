@@ -26,3 +26,11 @@ export const dateTime = (time) => new Date(time).toLocaleString();
  * @param {string} noun
  */
 export const counted = (count, noun) => `${count.toLocaleString()} ${noun}${count === 1 ? "" : "s"}`;
+
+/**
+ * Cuts a long text, but not within a surrogate pair.
+ *
+ * @param {string} text
+ * @param {number} maxChars
+ */
+export const shortened = (text, maxChars) => (text.length > maxChars ? `${text.slice(0, maxChars).replace(/[\ud800-\udbff]$/, "")}…` : text);

@@ -1,67 +1,68 @@
 /** One key of the Data view: its current version, and the actions on it. */
 
-import { html, useEffect, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { DOCUMENT, isChunked, nameOf, previewOf, readIfPresent, remove } from "./api.js";
+import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
+import { DOCUMENT, isChunked, previewOf, readIfPresent } from "./api.js";
 import { bytesOf } from "./bytes.js";
+import { Contents, readLarge } from "./contents.js";
+import { Deletion } from "./deletion.js";
 import { Editor } from "./editor.js";
-import { Elements, largeString } from "./elements.js";
-import { Card, Facts, Failure, Results, Text, TimeLeft, useRequest } from "./parts.js";
+import { ElementEditor } from "./element-editor.js";
+import { KeyName, nameOf } from "./names.js";
+import { Card, Facts, Failure, Results, TimeLeft, useRequest } from "./parts.js";
 import { PollStatus, usePoll } from "./poll.js";
-import { Value } from "./value.js";
+import { TtlEditor } from "./ttl.js";
 
 const POLL_MILLIS = 2_000;
 const MAX_FILE_NAME_CHARS = 100;
 
 /** @typedef {import("./editor.js").Version} Version */
+/** @typedef {import("./names.js").Key} Key */
 
-/**
- * @param {{ name: import("./route.js").Key, mayWrite: boolean, closeHref: string, onChanged: () => void }} properties
- */
-export function KeyPanel({ name, mayWrite, closeHref, onChanged }) {
+/** @param {{ name: Key, mayWrite: boolean, closeHref: string, changes: number, onChanged: () => void }} properties */
+export function KeyPanel({ name, mayWrite, closeHref, changes, onChanged }) {
   /** @type {import("./poll.js").Polled<Version | null>} */
   const polled = usePoll(() => readIfPresent(name), POLL_MILLIS, [], true);
   const version = polled.value;
-  // An action keeps the version that was shown when it began, whatever arrives later.
-  const [action, setAction] = useState(/** @type {{ kind: "edit" | "delete", base: Version | null } | null} */ (null));
+  // An action is a form and its properties. It keeps what was shown when it began, whatever arrives later.
+  const [action, setAction] = useState(/** @type {{ Form: Function, base?: Version | null } | null} */ (null));
   const [state, run] = useRequest();
   const heading = useRef(null);
   useEffect(() => void heading.current.scrollIntoView({ block: "nearest" }), []);
-  const bytes = useMemo(() => version && !version.collection && bytesOf(version), [version?.revision]);
-  const begin = (/** @type {string} */ kind) => {
+  const begin = (/** @type {Function} */ Form, properties = {}) => {
     run(async () => "");
-    setAction({ kind, base: version });
+    setAction({ Form, ...properties });
   };
-  const end = () => {
+  const onDone = (/** @type {string | undefined} */ notice) => {
+    run(async () => notice);
     setAction(null);
     heading.current.focus();
     polled.refresh();
-    onChanged();
+    if (notice) {
+      onChanged();
+    }
   };
-  const onDone = (/** @type {boolean} */ saved) => {
-    run(async () => (saved ? "Saved." : ""));
-    end();
-  };
-  const confirmDeletion = () => run(() => remove(name, "", action.base.revision).then(() => "Deleted.").finally(end));
+  const revision = version?.revision ?? null;
+  const isValue = version && (!version.collection || isChunked(version.collection));
+  // The next action must not begin with the version from before the last one.
+  const disabled = polled.isRefreshing || state.busy;
   return html`<${Card} title="Key" name="key-panel" aside=${html`<a href=${closeHref}>Close</a>`}>
-    <p class="result-title" tabindex="-1" ref=${heading}><code><${Text} text=${nameOf(name)} /></code></p>
+    <p class="result-title" tabindex="-1" ref=${heading}><code><${KeyName} name=${name} /></code></p>
     <${PollStatus} polled=${polled} />
     ${version && html`<${Facts} facts=${factsOf(version)} />`}
     ${version === null && html`<p class="muted">This key does not exist.</p>`}
-    ${action && action.base?.revision !== version?.revision && html`<p class="hint warn-text" role="status">The key has changed in the meantime.</p>`}
-    ${action?.kind === "edit" ? html`<${Editor} name=${name} base=${action.base} onDone=${onDone} />` : html`
-      ${version?.collection && html`<${Elements} key=${version.collection.type} name=${name} mayWrite=${mayWrite} />`}
-      ${bytes && html`<${Value} bytes=${bytes} />`}
-      ${action ? html`<p class="confirm">
-        Delete revision <code>${action.base.revision}</code> of this key?
-        <button type="button" class="danger" disabled=${state.busy} onClick=${confirmDeletion}>Delete</button>
-        <button type="button" onClick=${end}>Cancel</button>
-      </p>` : version !== undefined && html`<p class="confirm">
-        ${mayWrite && !version?.collection && html`<button type="button" class="primary" onClick=${() => begin("edit")}>${version ? "Edit" : "Create"}</button>`}
-        ${bytes && html`<button type="button" onClick=${() => download(nameOf(name), bytes)}>Download</button>`}
-        ${version?.collection && isChunked(version.collection) &&
-        html`<button type="button" disabled=${state.busy} onClick=${() => run(async () => download(nameOf(name), await largeString(name)))}>Download</button>`}
-        ${mayWrite && version && html`<button type="button" class="quiet" onClick=${() => begin("delete")}>Delete…</button>`}
-      </p>`}`}
+    ${version && action?.Form !== Editor && html`<div hidden=${action?.Form === ElementEditor}>
+      <${Contents} name=${name} version=${version} changes=${changes} onEdit=${mayWrite && !action && ((/** @type {object} */ edited) => begin(ElementEditor, edited))} />
+    </div>`}
+    ${action?.Form === Editor && (action.base?.revision ?? null) !== revision && html`<p class="hint warn-text" role="status">The key has changed in the meantime.</p>`}
+    ${action && html`<${action.Form} key="action" ...${action} name=${name} onDone=${onDone} />`}
+    ${!action && version !== undefined && html`<p class="confirm">
+      ${mayWrite && !version?.collection &&
+      html`<button type="button" class="primary" disabled=${disabled} onClick=${() => begin(Editor, { base: version })}>${version ? "Edit" : "Create"}</button>`}
+      ${isValue && html`<button type="button" disabled=${disabled} onClick=${() => run(() => download(name, version))}>Download</button>`}
+      ${mayWrite && version && html`
+        <button type="button" disabled=${disabled} onClick=${() => begin(TtlEditor)}>Set TTL…</button>
+        <button type="button" class="quiet" disabled=${disabled} onClick=${() => begin(Deletion, { revision })}>Delete…</button>`}
+    </p>`}
     <${Results}>
       ${state.problem && html`<${Failure} problem=${state.problem} />`}
       ${state.value && html`<p class="notice good">${state.value}</p>`}
@@ -80,11 +81,12 @@ function factsOf(version) {
 }
 
 /**
- * @param {string} key
- * @param {Uint8Array<ArrayBuffer>} bytes
+ * @param {Key} name
+ * @param {Version} version
  */
-function download(key, bytes) {
+async function download(name, version) {
+  const bytes = version.collection ? (await readLarge(name)).bytes : bytesOf(version);
   const href = URL.createObjectURL(new Blob([bytes], { type: "application/octet-stream" }));
-  Object.assign(document.createElement("a"), { href, download: key.replace(/[^\w.-]+/g, "_").slice(-MAX_FILE_NAME_CHARS) }).click();
+  Object.assign(document.createElement("a"), { href, download: nameOf(name).replace(/[^\w.-]+/g, "_").slice(-MAX_FILE_NAME_CHARS) }).click();
   setTimeout(() => URL.revokeObjectURL(href));
 }

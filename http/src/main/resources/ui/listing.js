@@ -1,9 +1,10 @@
 /** The keys with a prefix, one page at a time. Keys that share their next part are one row, like a directory. */
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { DOCUMENT, isChunked, keysOf, list, nameOf } from "./api.js";
+import { DOCUMENT, isChunked, keysOf, list } from "./api.js";
 import { byteSize, counted } from "./format.js";
-import { onListKeys, Table, Text, TimeLeft } from "./parts.js";
+import { KeyName, nameOf, toInput } from "./names.js";
+import { onListKeys, Table, TimeLeft } from "./parts.js";
 import { PollStatus, usePoll } from "./poll.js";
 
 export const DELIMITERS = ":/";
@@ -14,13 +15,13 @@ const POLL_MILLIS = 5_000;
 const MAX_PAGES_BACK = 1_000;
 
 /**
- * @typedef {import("./route.js").Key} Key
+ * @typedef {import("./names.js").Key} Key
  * @typedef {{ key: Key, revision?: string, size?: number, contentType?: string, expiresAt?: number | null, collection?: { type: string, length: number } }} Item
  * @typedef {{ items: Item[], prefixes?: Key[], cursor?: string }} Page
  */
 
 /**
- * @param {{ prefix: Key, isTree: boolean, oneDatabase: boolean, worker: string, omitted: string, hidden: string[], selected: Key, changes: number,
+ * @param {{ prefix: Key, isTree: boolean, oneDatabase: boolean, worker: string, omitted: string, hidden: string[], selected: Key | null, changes: number,
  *   takesFocus: boolean, hrefOf: (changes: { prefix?: Key, key?: Key }) => string }} properties
  *   `omitted` is cut from the start of each name, and the `hidden` keys and prefixes get no row
  */
@@ -47,7 +48,7 @@ export function Listing({ prefix, isTree, oneDatabase, worker, omitted, hidden, 
   }, [rows > 0]);
   const link = (/** @type {Key} */ key, /** @type {string} */ href, /** @type {number} */ at) => html`<th scope="row">
     <a class="key" href=${href} tabindex=${at === 0 ? 0 : -1}>
-      <${Text} text=${(typeof key === "string" && key.slice(omitted.length)) || nameOf(key)} />
+      <${KeyName} name=${(typeof key === "string" && key.slice(omitted.length)) || key} />
     </a>
   </th>`;
   const next = () => setTrail([trail[0], ...trail.slice(1).slice(-MAX_PAGES_BACK), { cursor: page?.cursor, before: before + rows }]);
@@ -59,7 +60,7 @@ export function Listing({ prefix, isTree, oneDatabase, worker, omitted, hidden, 
         ${groups.map((group, at) => html`<tr key=${`+${nameOf(group)}`} class="group">
           ${link(group, hrefOf({ prefix: group }), at)}<td class="muted" colspan="3">prefix</td>
         </tr>`)}
-        ${items.map((item, at) => html`<tr key=${nameOf(item.key)} aria-current=${nameOf(item.key) === nameOf(selected)}>
+        ${items.map((item, at) => html`<tr key=${toInput(item.key)} aria-current=${selected !== null && toInput(item.key) === toInput(selected)}>
           ${link(item.key, hrefOf({ key: item.key }), groups.length + at)}${!worker && html`<${Details} item=${item} />`}
         </tr>`)}
       <//>

@@ -46,8 +46,8 @@ export const useOverview = () => usePoll(() => getJson("/ui/api/overview"), POLL
 export function OverviewView({ cluster, workers, rights }) {
   const [touched, setTouched] = useState(null);
   const [written, setWritten] = useState(null);
-  const onChanged = (/** @type {import("./route.js").Key} */ key) => setTouched({ key });
-  const onWritten = (/** @type {string} */ key) => {
+  const onChanged = (/** @type {import("./names.js").Key} */ key) => setTouched({ key });
+  const onWritten = (/** @type {import("./names.js").Key} */ key) => {
     onChanged(key);
     setWritten({ key });
   };

@@ -153,7 +153,7 @@ export function TimeLeft({ until }) {
 /** A span of time in its greatest unit, of which there are then at least two. */
 export function span(millis) {
   const [unit, length] = UNITS.find(([, unitMillis]) => millis >= 2 * unitMillis) ?? UNITS[UNITS.length - 1];
-  return `${Math.max(1, Math.round(millis / length)).toLocaleString()} ${unit}`;
+  return `${Math.max(1, Math.round(millis / length))} ${unit}`;
 }
 
 /** A duration for people. */

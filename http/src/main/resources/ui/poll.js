@@ -11,13 +11,16 @@ const MAX_PAUSE_MILLIS = 60_000;
 
 /** The page mentions a longer pause. */
 const NOTICEABLE_MILLIS = 10_000;
-const BAD_REQUEST = 400;
+
+/** The statuses that a repeated request is likely to get too. */
+const LASTING = [400, 403, 414];
 
 /** @typedef {import("./api.js").Problem} Problem */
 
 /**
  * @template T
- * @typedef {{ value?: T, loadedMillis?: number, pacedMillis?: number, problem?: Problem, refresh: () => void }} Polled
+ * @typedef {{ value?: T, loadedMillis?: number, pacedMillis?: number, problem?: Problem, refresh: () => void,
+ *   isRefreshing: boolean }} Polled
  */
 
 /**
@@ -39,7 +42,7 @@ export function usePoll(load, minPauseMillis, inputs = [], isPaced = false) {
     let fastestMillis = Infinity;
     /** @param {object} changes */
     const update = (changes) =>
-      stopped || setState((/** @type {{ identity?: string }} */ before) => ({ ...(before.identity === identity && before), identity, ...changes }));
+      stopped || setState((/** @type {{ identity?: string }} */ before) => ({ ...(before.identity === identity && before), identity, refreshes, ...changes }));
     const poll = async () => {
       if (loading || stopped || document.hidden) {
         return;
@@ -59,7 +62,7 @@ export function usePoll(load, minPauseMillis, inputs = [], isPaced = false) {
       } catch (failure) {
         const problem = /** @type {Problem} */ (failure);
         update(isRefusal(problem) ? { problem, value: undefined } : { problem });
-        pauseMillis = isRefusal(problem) || problem.status === BAD_REQUEST ? MAX_PAUSE_MILLIS : minPauseMillis;
+        pauseMillis = LASTING.includes(problem.status) ? MAX_PAUSE_MILLIS : minPauseMillis;
       }
       loading = false;
       timer = setTimeout(poll, pauseMillis);
@@ -72,7 +75,8 @@ export function usePoll(load, minPauseMillis, inputs = [], isPaced = false) {
       document.removeEventListener("visibilitychange", poll);
     };
   }, [identity, refreshes]);
-  return { ...(state.identity === identity && state), refresh: () => setRefreshes((/** @type {number} */ count) => count + 1) };
+  const refresh = () => setRefreshes((/** @type {number} */ count) => count + 1);
+  return { ...(state.identity === identity && state), refresh, isRefreshing: state.refreshes !== refreshes };
 }
 
 /**
@@ -96,6 +100,6 @@ export function PollStatus({ polled: { value, loadedMillis, pacedMillis = 0, pro
     return html`<p class="hint">Refreshes every ${span(pacedMillis)}. <button type="button" class="quiet" onClick=${refresh}>Refresh now</button></p>`;
   }
   return problem && html`<p class="notice warn" role="status">
-    <b>Stale: as of ${clockTime(loadedMillis ?? 0)}.</b> ${problem.detail || problem.title}
+    <b>Stale: as of ${clockTime(loadedMillis ?? 0)}.</b> ${problem.message || problem.title}
   </p>`;
 }

@@ -1,16 +1,19 @@
 /** Counts the keys with a prefix, and deletes them once the user has seen the count. */
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
-import { count, nameOf, Problem, removeSome } from "./api.js";
+import { count, Problem, removeSome } from "./api.js";
 import { counted } from "./format.js";
-import { Failure, Results, Text, useRequest } from "./parts.js";
+import { KeyName } from "./names.js";
+import { Failure, Results, useRequest } from "./parts.js";
+import { useGuard } from "./route.js";
 
-/** @param {{ prefix: import("./route.js").Key, oneDatabase: boolean, mayDelete: boolean, onChanged: () => void }} properties */
-export function PrefixActions({ prefix, oneDatabase, mayDelete, onChanged }) {
+/** @param {{ prefix: import("./names.js").Key, oneDatabase: boolean, mayDelete: boolean, disabled: boolean, onChanged: () => void }} properties */
+export function PrefixActions({ prefix, oneDatabase, mayDelete, disabled, onChanged }) {
   const [state, run] = useRequest();
   const [deleted, setDeleted] = useState(/** @type {number | null} */ (null));
   const stopped = useRef(false);
   useEffect(() => () => (stopped.current = true), []);
+  useGuard(state.busy && deleted !== null, "Stop deleting the keys with this prefix?", ["prefix", "prefixBase64", "worker"]);
 
   const countKeys = (/** @type {boolean} */ toDelete) => {
     setDeleted(null);
@@ -35,7 +38,7 @@ export function PrefixActions({ prefix, oneDatabase, mayDelete, onChanged }) {
     }
   });
   const { keys, toDelete, isComplete } = state.value ?? {};
-  return html`<div class="prefix-actions">
+  return html`<fieldset class="prefix-actions" disabled=${disabled}>
     <p class="confirm">
       <button type="button" disabled=${state.busy} onClick=${() => countKeys(false)}>Count all</button>
       ${mayDelete && html`<button type="button" class="quiet" disabled=${state.busy} onClick=${() => countKeys(true)}>Delete prefix…</button>`}
@@ -43,7 +46,7 @@ export function PrefixActions({ prefix, oneDatabase, mayDelete, onChanged }) {
     <${Results}>
       ${state.busy && deleted === null && html`<p class="hint">Counting…</p>`}
       ${keys !== undefined && html`<p class="confirm">
-        <span>${counted(keys, "key")} ${prefix ? html`with the prefix <code><${Text} text=${nameOf(prefix)} /></code>` : "in total"}.</span>
+        <span>${counted(keys, "key")} ${prefix ? html`with the prefix <code><${KeyName} name=${prefix} /></code>` : "in total"}.</span>
         ${toDelete && keys > 0 && html`
           <button type="button" class="danger" onClick=${deleteKeys}>Delete ${counted(keys, "key")}</button>
           <button type="button" onClick=${() => run(async () => null)}>Cancel</button>
@@ -55,5 +58,5 @@ export function PrefixActions({ prefix, oneDatabase, mayDelete, onChanged }) {
       </p>`}
       ${state.problem && html`<${Failure} problem=${state.problem} />`}
     <//>
-  </div>`;
+  </fieldset>`;
 }

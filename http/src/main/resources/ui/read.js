@@ -1,12 +1,12 @@
 /** Reads a key from one worker. */
 
-import { html, useEffect, useMemo, useState } from "./vendor/htm-preact-standalone.js";
+import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
-import { bytesOf } from "./bytes.js";
-import { Elements } from "./elements.js";
-import { Card, duration, Facts, Failure, Field, Results, Text, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
+import { Contents } from "./contents.js";
+import { Deletion } from "./deletion.js";
+import { fromInput, KeyName, keyOf, toInput } from "./names.js";
+import { Card, duration, Facts, Failure, Field, Results, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
 import { hrefOf, keyHref } from "./route.js";
-import { Value } from "./value.js";
 
 const PROMISES = {
   local: "Reads the worker's own replica, which may be stale.",
@@ -41,22 +41,20 @@ export function ReadKey({ workers, prefix, written, onRead, onChanged }) {
       }
     });
 
-  const remove = (wantedKey, revision) =>
-    run(async () => {
-      await api.remove(wantedKey, worker, revision);
-      onChanged(wantedKey);
-      return { removed: api.nameOf(wantedKey) };
-    });
+  const onRemoved = (notice) => {
+    onChanged(shown);
+    run(async () => ({ notice }));
+  };
 
   useEffect(() => {
-    if (written?.key === shown) {
+    if (written && shown !== null && toInput(written.key) === toInput(shown)) {
       show(shown, worker);
     }
   }, [written]);
 
   const submit = (event) => {
     event.preventDefault();
-    show(key, worker);
+    show(fromInput(key), worker);
   };
 
   return html`<${Card} title="Read a key" name="read" aside=${html`<a href=${hrefOf("data")}>List all keys</a>`}>
@@ -84,9 +82,9 @@ export function ReadKey({ workers, prefix, written, onRead, onChanged }) {
     </form>
     <${Results}>
       ${state.problem && html`<${Failure} problem=${state.problem} />`}
-      ${state.value?.answer && html`<${Found} ...${state.value} onRemove=${onChanged && remove} />`}
+      ${state.value?.answer && html`<${Found} ...${state.value} worker=${worker} onRemoved=${onChanged && onRemoved} />`}
       ${state.value?.without && html`<${Elsewhere} ...${state.value} />`}
-      ${state.value?.removed !== undefined && html`<${Removed} ...${state.value} />`}
+      ${state.value?.notice && html`<p class="notice good">${state.value.notice}</p>`}
     <//>
   <//>`;
 }
@@ -99,16 +97,13 @@ function anyReplicaOf(place, workers) {
   return holders.length > 0 ? holders[Math.floor(Math.random() * holders.length)].id : "";
 }
 
-function Found({ answer, place, onRemove }) {
+function Found({ answer, place, worker, onRemoved }) {
   const [asking, setAsking] = useState(false);
-  const key = answer.key ?? { keyBase64: answer.keyBase64 };
-  const bytes = useMemo(() => bytesOf(answer), [answer]);
+  const key = keyOf(answer);
   useEffect(() => setAsking(false), [answer]);
   return html`<div class="result good">
-    <p class="result-title"><a href=${keyHref(key)}><code><${Text} text=${api.nameOf(key)} /></code></a></p>
-    ${answer.collection
-      ? html`<${Elements} name=${key} />`
-      : html`<${Value} bytes=${bytes} />`}
+    <p class="result-title"><a href=${keyHref(key)}><code><${KeyName} name=${key} /></code></a></p>
+    <${Contents} name=${key} version=${answer} />
     <${Facts}
       facts=${[
         ["Served by", html`<b>${answer.servedBy}</b> <${Role} role=${answer.role} />`],
@@ -123,13 +118,9 @@ function Found({ answer, place, onRemove }) {
         ["Latency", duration(answer.millis)],
       ].map(([name, value]) => [name, value || null])}
     />
-    ${onRemove &&
+    ${onRemoved &&
     (asking
-      ? html`<p class="confirm">
-          Delete this key from every replica?
-          <button type="button" class="danger" onClick=${() => onRemove(key, answer.revision)}>Delete</button>
-          <button type="button" onClick=${() => setAsking(false)}>Cancel</button>
-        </p>`
+      ? html`<${Deletion} name=${key} revision=${answer.revision} worker=${worker} onDone=${(notice) => (notice ? onRemoved(notice) : setAsking(false))} />`
       : html`<p class="confirm"><button type="button" class="quiet" onClick=${() => setAsking(true)}>Delete…</button></p>`)}
   </div>`;
 }
@@ -148,12 +139,4 @@ function Elsewhere({ without, place, again }) {
 
 function Role({ role }) {
   return html`<span class="role ${role}">${role}</span>`;
-}
-
-function Removed({ removed }) {
-  return html`<div class="result good">
-    <p class="result-title">
-      <span class="mark" aria-hidden="true">✓</span>Deleted <code><${Text} text=${removed} /></code>
-    </p>
-  </div>`;
 }

@@ -1,17 +1,21 @@
 /** The Search view: the indexes of a Redis database, and a query on one of them. Its whole state is in the URL. */
 
-import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
-import { ask, nameOf } from "./api.js";
-import { byteSize, counted } from "./format.js";
+import { html, useEffect } from "./vendor/htm-preact-standalone.js";
+import { ask, exactJson } from "./api.js";
+import { byteSize, counted, shortened } from "./format.js";
+import { KeyName } from "./names.js";
 import { Card, Failure, Field, onListKeys, Table, Text, useRequest } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
-import { hrefOf, keyHref } from "./route.js";
+import { hrefOf, keyHref, useTyped } from "./route.js";
 
 const POLL_MILLIS = 2_000;
 const PAGE_SIZE = 20;
 const PREVIEW_CHARS = 120;
 const MAX_PREVIEWED_FIELDS = 12;
 const BAD_REQUEST = 400;
+
+/** In a query, these characters of a field's name need a backslash. */
+const PUNCTUATION = /[^\w\P{ASCII}]/gu;
 
 /** A search may wait a minute for its index to be built, and then run for 30 seconds. */
 const SEARCH_MILLIS = 125_000;
@@ -23,7 +27,7 @@ const SEARCH_MILLIS = 125_000;
  * @typedef {{ key?: string, keyBase64?: string, document?: any, fields?: Record<string, string>, fieldsBase64?: Record<string, string> }} Result
  * @typedef {{ keyPrefix: string, total: number, results: Result[] }} Found
  * @typedef {{ target: HTMLInputElement }} Input
- * @typedef {(changed: Record<string, string>) => string} Here Returns the URL of this view with some parameters changed.
+ * @typedef {(changed: Record<string, string | null>) => string} Here Returns the URL of this view with some parameters changed.
  */
 
 /** @param {import("./overview.js").ViewProperties} properties */
@@ -35,35 +39,25 @@ export function SearchView({ query }) {
   const name = query.get("index") ?? indexes[0]?.name ?? "";
   const text = query.get("q") ?? "";
   /** @type {Here} */
-  const here = (changed) => hrefOf("search", { db, index: name, q: text, ...changed });
+  const here = (changed) => hrefOf("search", { db, index: name, q: text || null, ...changed });
   return html`<div class="wide state">
     <${Card} title="Indexes" name="indexes" aside=${html`<${DatabaseChoice} db=${db} />`}>
       ${polled.problem?.status === BAD_REQUEST ? html`<p class="empty">${polled.problem.detail}</p>` : html`<${PollStatus} polled=${polled} />`}
       ${polled.value && indexes.length === 0 && html`<p class="empty">This database has no indexes. A Redis client creates one with <code>FT.CREATE</code>.</p>`}
       ${indexes.length > 0 && html`<${Table} label="Search indexes" columns=${["Name", "Keys", "Documents", "Size", "Lag", "State"]}>
-        ${indexes.map((index) => html`<${IndexRow} key=${index.name} index=${index} isChosen=${index.name === name} href=${here({ index: index.name ?? "", q: "" })} />`)}
+        ${indexes.map((index) => html`<${IndexRow} key=${index.name} index=${index} isChosen=${index.name === name} href=${here({ index: index.name ?? "", q: null })} />`)}
       <//>`}
     <//>
-    ${name && html`<${Search} key=${JSON.stringify([db, name])} db=${db} name=${name} text=${text} offset=${Number(query.get("offset"))}
+    ${name && html`<${Search} key=${JSON.stringify([db, name])} db=${db} name=${name} text=${text} offset=${Number(query.get("offset")) || 0}
       fields=${indexes.find((index) => index.name === name)?.fields ?? []} here=${here} />`}
   </div>`;
-}
-
-/**
- * Returns the attributes of an input that keeps what is typed until the URL gives it another value.
- *
- * @param {string} inUrl
- */
-function useTyped(inUrl) {
-  const [value, setValue] = useState(inUrl);
-  useEffect(() => setValue(inUrl), [inUrl]);
-  return { value, onInput: (/** @type {Input} */ { target }) => setValue(target.value) };
 }
 
 /** @param {{ db: string }} properties */
 function DatabaseChoice({ db }) {
   const choose = (/** @type {Input} */ { target }) => target.reportValidity() && location.assign(hrefOf("search", { db: target.value }));
-  return html`<label class="check nowrap">Redis database <input type="number" min="0" max="255" required ...${useTyped(db)} onChange=${choose} /></label>`;
+  const [typed, setTyped] = useTyped(db);
+  return html`<label class="check nowrap">Redis database <input type="number" min="0" max="255" required value=${typed} onInput=${(/** @type {Input} */ { target }) => setTyped(target.value)} onChange=${choose} /></label>`;
 }
 
 /** @param {{ index: Index, isChosen: boolean, href: string }} properties */
@@ -93,7 +87,7 @@ function IndexRow({ index, isChosen, href }) {
 async function find(db, request) {
   const options = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(request), signal: AbortSignal.timeout(SEARCH_MILLIS) };
   try {
-    return await (await ask(`/ui/api/search?db=${encodeURIComponent(db)}`, options)).json();
+    return await exactJson(await ask(`/ui/api/search?db=${encodeURIComponent(db)}`, options));
   } catch (problem) {
     // A search changes nothing, although it is a POST.
     throw Object.assign(/** @type {Error} */ (problem), { outcome: "not_applied" });
@@ -105,21 +99,22 @@ function Search({ db, name, text, offset, fields, here }) {
   const [{ busy, value: found, problem }, run] = useRequest();
   const search = () => run(() => find(db, { index: name, query: text || "*", offset, limit: PAGE_SIZE }));
   useEffect(() => void search(), [text, offset]);
-  const typed = useTyped(text);
+  const [typed, setTyped] = useTyped(text);
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    return typed.value === text && offset === 0 ? search() : location.assign(here({ q: typed.value }));
+    return typed === text && offset === 0 ? search() : location.assign(here({ q: typed || null }));
   };
   const shown = found?.results.length ?? 0;
   const turn = (/** @type {number} */ rows) => location.assign(here({ offset: String(Math.max(0, offset + rows)) }));
   return html`<${Card} title="Search" name="keys" aside=${html`<code><${Text} text=${name} /></code>`}>
     <form class="row" role="search" onSubmit=${submit}>
       <${Field} label="Query">
-        ${(/** @type {string} */ id) => html`<input id=${id} class="mono" type="search" autocomplete="off" spellcheck="false" placeholder="* for all, or words, @tag:{a}, @number:[1 5]" ...${typed} />`}
+        ${(/** @type {string} */ id) => html`<input id=${id} class="mono" type="search" autocomplete="off" spellcheck="false" placeholder="* for all, or words, @tag:{a}, @number:[1 5]"
+          value=${typed} onInput=${(/** @type {Input} */ { target }) => setTyped(target.value)} />`}
       <//>
       <button class="primary">Search</button>
     </form>
-    ${fields.length > 0 && html`<p class="hint promise">Fields: ${fields.map((field, at) => html`${at > 0 && ", "}<code>@<${Text} text=${field.name} /></code> ${field.type.toLowerCase()}`)}</p>`}
+    ${fields.length > 0 && html`<p class="hint promise">Fields: ${fields.map((field, at) => html`${at > 0 && ", "}<code>@<${Text} text=${field.name.replace(PUNCTUATION, "\\$&")} /></code> ${field.type.toLowerCase()}`)}</p>`}
     <div role="status">
       ${busy && html`<p class="empty">Searching…</p>`}
       ${problem && html`<div class="results"><${Failure} problem=${problem} /></div>`}
@@ -140,16 +135,16 @@ function Search({ db, name, text, offset, fields, here }) {
 /** @param {{ result: Result, prefix: string, isFirst: boolean }} properties */
 function ResultRow({ result: { key, keyBase64 = "", document: root, fields = {}, fieldsBase64 = {} }, prefix, isFirst }) {
   const href = keyHref(key === undefined ? { keyBase64: btoa(prefix + atob(keyBase64)) } : prefix + key);
-  const members = root === undefined ? fields : root?.constructor === Object ? root : { $: root };
+  const members = root === undefined ? fields : JSON.stringify(root).startsWith("{") ? root : { $: root };
   const parts = [
     ...Object.entries(members).map(([name, value]) => [name, typeof value === "string" ? value : JSON.stringify(value)]),
     ...Object.entries(fieldsBase64).map(([name, value]) => [name, `(${counted(atob(value).length, "byte")})`]),
   ];
-  const shortened = (/** @type {string} */ text) => html`<${Text} text=${text.length > PREVIEW_CHARS ? `${text.slice(0, PREVIEW_CHARS)}…` : text} />`;
+  const preview = (/** @type {string} */ text) => html`<${Text} text=${shortened(text, PREVIEW_CHARS)} />`;
   return html`<tr>
-    <th scope="row"><a class="key" href=${href} tabindex=${isFirst ? 0 : -1}><${Text} text=${nameOf(key ?? { keyBase64 })} /></a></th>
+    <th scope="row"><a class="key" href=${href} tabindex=${isFirst ? 0 : -1}><${KeyName} name=${key ?? { keyBase64 }} /></a></th>
     <td>
-      ${parts.slice(0, MAX_PREVIEWED_FIELDS).map(([name, value]) => html`<span class="member"><span class="muted">${shortened(name)}</span> ${shortened(value)}</span> `)}
+      ${parts.slice(0, MAX_PREVIEWED_FIELDS).map(([name, value]) => html`<span class="member"><span class="muted">${preview(name)}</span> ${preview(value)}</span> `)}
       ${parts.length > MAX_PREVIEWED_FIELDS && "…"}
     </td>
   </tr>`;

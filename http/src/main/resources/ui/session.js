@@ -3,6 +3,7 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
 import { Field, Text, useId, useRequest } from "./parts.js";
+import { mayLeave } from "./route.js";
 
 /** Who uses the page while nobody has to say so. */
 const ANYBODY = { user: null, grants: ["write:", "monitor", "admin"] };
@@ -65,7 +66,7 @@ function joined(parts, word = "and") {
 /** The user's name in the header, and the way out; or the way in for somebody who may sign in and need not. */
 export function Account({ session, onChange }) {
   const [state, run] = useRequest();
-  const signOut = () => run(async () => onChange((await api.signOut()) ?? {}));
+  const signOut = () => mayLeave() && run(async () => onChange((await api.signOut()) ?? {}));
   if (session.user) {
     return html`<p class="user">
       <b>${session.user}</b>
@@ -73,7 +74,7 @@ export function Account({ session, onChange }) {
     </p>`;
   }
   return session.security === "optional"
-    ? html`<p class="user"><button type="button" class="quiet" onClick=${() => onChange({ optional: true })}>Sign in</button></p>`
+    ? html`<p class="user"><button type="button" class="quiet" onClick=${() => mayLeave() && onChange({ optional: true })}>Sign in</button></p>`
     : null;
 }
 

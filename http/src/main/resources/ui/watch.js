@@ -3,6 +3,7 @@
 import { Component, html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
 import { follow } from "./follow.js";
+import { fromInput, KeyName, keyOf } from "./names.js";
 import { Card, Failure, Field, onListKeys, Text } from "./parts.js";
 
 /** So many changes are kept and shown; older ones make room. */
@@ -15,7 +16,7 @@ function rowOf(change, number) {
   return {
     number,
     event: change.event,
-    key: change.key ?? { keyBase64: change.keyBase64 },
+    key: keyOf(change),
     preview: change.event === "put" ? api.previewOf(change) : null,
     revision: change.revision,
     timeMillis: change.timeMillis,
@@ -67,7 +68,7 @@ export function Watch({ first, onOpen }) {
 
   const start = () => {
     clear();
-    end.current = follow(prefix, {
+    end.current = follow(fromInput(prefix), {
       onChange: (change) => add((number) => rowOf(change, number), true),
       onMissed: (detail) => add((number) => ({ number, event: "missed", detail }), false),
       onState: setState,
@@ -133,7 +134,7 @@ class Change extends Component {
     const when = new Date(row.timeMillis);
     return html`<li>
       <span class="event ${row.event}">${row.event}</span>
-      <button type="button" class="key mono" tabindex=${first ? 0 : -1} onClick=${() => onOpen(row.key)}><${Text} text=${api.nameOf(row.key)} /></button>
+      <button type="button" class="key mono" tabindex=${first ? 0 : -1} onClick=${() => onOpen(row.key)}><${KeyName} name=${row.key} /></button>
       <span class="preview mono"><${Text} text=${row.preview ?? ""} /></span>
       <code class="revision">${row.revision}</code>
       <time datetime=${when.toISOString()} title=${when.toLocaleString()}>${when.toLocaleTimeString()}</time>

@@ -2,21 +2,23 @@
 
 import { html, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
-import { Card, duration, Facts, Failure, Field, Results, Text, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
+import { fromInput, KeyName, keyOf } from "./names.js";
+import { Card, duration, Facts, Failure, Field, Results, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
+import { useGuard } from "./route.js";
 import { Timeline } from "./timeline.js";
 
 const MAX_ATTEMPTS = 3;
 
-/** Replaces only the value: the key keeps its TTL and content type. */
+/** Replaces only the value: the key keeps its TTL and content type. The last attempt has no condition, because a key may keep changing. */
 async function replaceValue(key, value, worker, explain) {
   for (let attempt = 1; ; attempt++) {
     const replaces = await api.readIfPresent(key, worker);
     if (replaces?.collection) {
-      const detail = `This key holds a ${api.previewOf(replaces)}. Delete it first.`;
-      throw new api.Problem(0, { title: "Nothing was written", detail, outcome: "not_applied" });
+      throw new api.InvalidInput(`This key holds a ${api.previewOf(replaces)}. Delete it first.`);
     }
     try {
-      return { ...(await api.write(key, value, { replaces, contentType: replaces?.contentType, worker, explain })), kept: replaces };
+      const options = { replaces, isForced: attempt === MAX_ATTEMPTS, contentType: replaces?.contentType, worker, explain };
+      return { ...(await api.write(key, value, options)), kept: replaces, typed: value };
     } catch (problem) {
       if (problem.status !== api.CONDITION_FAILED || attempt === MAX_ATTEMPTS) {
         throw problem;
@@ -31,12 +33,13 @@ export function WriteKey({ workers, prefix, onWritten }) {
   const [worker, setWorker] = useState("");
   const [explain, setExplain] = useState(false);
   const [state, run] = useRequest();
+  useGuard(value !== "" && value !== state.value?.typed, "Discard the value that you have not written?", []);
 
   const submit = (event) => {
     event.preventDefault();
     run(async () => {
-      const written = await replaceValue(key, value, worker, explain);
-      onWritten(key);
+      const written = await replaceValue(fromInput(key), value, worker, explain);
+      onWritten(fromInput(key));
       return written;
     });
   };
@@ -72,7 +75,7 @@ export function WriteKey({ workers, prefix, onWritten }) {
 function Written({ written }) {
   return html`<div class="result good">
     <p class="result-title">
-      <span class="mark" aria-hidden="true">✓</span>${written.created ? "Created" : "Replaced"}${" "}<code><${Text} text=${written.key ?? "base64:" + written.keyBase64} /></code>
+      <span class="mark" aria-hidden="true">✓</span>${written.created ? "Created" : "Replaced"}${" "}<code><${KeyName} name=${keyOf(written)} /></code>
     </p>
     <${Facts}
       facts=${[

@@ -103,8 +103,11 @@ class UiHttpTest {
         send(port, "PATCH", "/ui/api/kv/k?worker=w1&ttl=90m", JSON);
         assertThat(first.commands)
                 .containsExactly(new Command.Retime(Bytes.utf8("k"), new Lifetime.For(5_400_000), Condition.ALWAYS));
-        assertThat(send(port, "PATCH", "/ui/api/kv/k?worker=w1&ttl=1s").status()).isEqualTo(400);
-        assertThat(sendBody(port, "PATCH", "/ui/api/kv/k?worker=w1", "{}", "Content-Type: application/merge-patch+json").status()).isEqualTo(400);
+        assertThat(send(port, "PATCH", "/ui/api/kv/k?worker=w1&ttl=1s").status())
+                .isEqualTo(400);
+        assertThat(sendBody(port, "PATCH", "/ui/api/kv/k?worker=w1", "{}", "Content-Type: application/merge-patch+json")
+                        .status())
+                .isEqualTo(400);
         assertThat(first.commands).hasSize(1);
     }
 

@@ -127,7 +127,8 @@ class WriteParametersHttpTest {
     void aValueCanKeepItsTtlButACollectionCannot() throws IOException {
         putJson(port, "/kv/k?ttl=keep", BODY);
         assertThat(((Command.Put) last()).lifetime()).isEqualTo(new Lifetime.Keep());
-        assertThat(putJson(port, "/collections/k?ttl=keep", "{\"elements\":[{\"value\":\"a\"}]}").text())
+        assertThat(putJson(port, "/collections/k?ttl=keep", "{\"elements\":[{\"value\":\"a\"}]}")
+                        .text())
                 .contains("A collection cannot keep its TTL");
     }
 

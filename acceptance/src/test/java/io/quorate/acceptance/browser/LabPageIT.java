@@ -237,7 +237,9 @@ class LabPageIT {
         page.locator(".guide.waits button").first().click();
         assertThat(step).containsText("2/");
         String link = URI.create(copy("Copy link")).getRawFragment();
-        assertThat(Playback.of(new LabLink(link)).stops()).as("quorate lab takes it").isNotEmpty();
+        assertThat(Playback.of(new LabLink(link)).stops())
+                .as("quorate lab takes it")
+                .isNotEmpty();
         lab.show(page, "#" + link);
         assertThat(step).containsText("2/");
 

@@ -13,6 +13,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.NetworkLock;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,22 @@ final class PageBrowser implements AutoCloseable {
     /** Follows the link to a view. */
     static void go(Page page, String view) {
         link(page.locator("header"), view).click();
+    }
+
+    /** Performs an action that makes the page ask a question, and gives this answer. Returns the question. */
+    static String answer(Page page, boolean confirms, Runnable action) {
+        List<String> questions = new ArrayList<>();
+        page.onceDialog(dialog -> {
+            if (confirms) {
+                dialog.accept();
+            } else {
+                dialog.dismiss();
+            }
+            questions.add(dialog.message());
+        });
+        action.run();
+        page.waitForCondition(() -> !questions.isEmpty());
+        return questions.getFirst();
     }
 
     static void write(Page page, String key, String value) {

@@ -67,6 +67,9 @@ class WebPageIT {
             PageBrowser.button(card, "Delete").click();
             assertThat(card).containsText("Not deleted");
             assertThat(cluster.read("w1", "page-key").body()).contains("of somebody else");
+            PageBrowser.button(card, "Delete anyway").click();
+            assertThat(card).containsText("Deleted.");
+            assertThat(cluster.read("w1", "page-key").status()).isEqualTo(404);
         }
     }
 
@@ -390,6 +393,45 @@ class WebPageIT {
             PageBrowser.link(search, "item:7").press("Enter");
             assertThat(PageBrowser.card(page, "Key")).containsText("<b>7");
             redis.call("FT.DROPINDEX", "items", "DD");
+        }
+    }
+
+    @Test
+    void aSearchSuggestsFieldsThatAQueryAcceptsAndKeepsNumbers() throws IOException {
+        try (RedisConnection redis = new RedisConnection(cluster.redisPort("w1"))) {
+            redis.call("SELECT", "7");
+            redis.call("JSON.SET", "book", "$", "{\"title\":\"dune\",\"id\":9007199254740993,\"constructor\":[1.0]}");
+            redis.call("FT.CREATE", "books", "ON", "JSON", "SCHEMA", "$.title", "TEXT");
+        }
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "search?db=7&q=none")) {
+            Locator search = PageBrowser.card(page, "Search");
+            assertThat(search).containsText("No keys match");
+            PageBrowser.field(search, "Query")
+                    .fill(search.locator(".promise code").textContent() + ":dune");
+            page.keyboard().press("Enter");
+            assertThat(search).containsText("1 result");
+            assertThat(search).containsText("id 9007199254740993 constructor [1.0]");
+        }
+    }
+
+    @Test
+    void anUnsavedEditOutlastsItsSession() {
+        try (SecuredCluster _ = new SecuredCluster(cluster, browser);
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=outlasting")) {
+            page.getByText("Sign in").click();
+            signIn(page, "root", SecuredCluster.PASSWORD);
+            Locator key = PageBrowser.card(page, "Key");
+            PageBrowser.button(key, "Create").click();
+            PageBrowser.field(key, "Value").fill("mine");
+            PageBrowser.answer(page, false, () -> page.getByText("Sign out").click());
+
+            page.route("**/ui/api/**", route -> route.fulfill(new Route.FulfillOptions().setStatus(401)));
+            assertThat(page.getByText("Your session has ended.")).isVisible();
+            assertThat(key).isHidden();
+            page.unrouteAll();
+            assertThat(PageBrowser.field(key, "Value")).hasValue("mine");
+            PageBrowser.button(key, "Save").click();
+            assertThat(key).containsText("Saved.");
         }
     }
 

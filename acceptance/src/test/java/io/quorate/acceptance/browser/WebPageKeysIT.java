@@ -16,6 +16,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.acceptance.harness.RedisConnection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,6 +78,10 @@ class WebPageKeysIT {
         await(keyAndQuery + " is written")
                 .atMost(TIMEOUT)
                 .until(() -> send(worker, "PUT", keyAndQuery, "{\"value\":\"" + value + "\"}") == 201);
+    }
+
+    private Jedis redis() {
+        return new Jedis("127.0.0.1", cluster.redisPort("w1"), TIMEOUT_MILLIS);
     }
 
     private static Locator found(Page page) {
@@ -166,7 +171,7 @@ class WebPageKeysIT {
 
     @Test
     void aCollectionIsListedReadInPagesAndDeleted() {
-        try (Jedis redis = new Jedis("127.0.0.1", cluster.port() - 999, TIMEOUT_MILLIS);
+        try (Jedis redis = redis();
                 Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             redis.rpush(
                     "queue/mail",
@@ -197,7 +202,7 @@ class WebPageKeysIT {
 
     @Test
     void aFieldShowsItsTtlAndIsEditedUnlessItHasChanged() {
-        try (Jedis redis = new Jedis("127.0.0.1", cluster.port() - 999, TIMEOUT_MILLIS);
+        try (Jedis redis = redis();
                 Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
             redis.hset("cart/ada", "coupon", "old");
             redis.hset("cart/ada", "owner", "Ada");
@@ -218,6 +223,233 @@ class WebPageKeysIT {
             button(read, "Remove element").click();
             assertThat(read).containsText("The element has changed");
             assertThat(redis.hget("cart/ada", "owner")).isEqualTo("Grace");
+        }
+    }
+
+    @Test
+    void anEditKeepsLineEndingsAndTheExpiryTime() {
+        try (Jedis redis = redis();
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
+            redis.hset("mail/hash", "body", "one\r\ntwo\r\n");
+            redis.rpush("mail/list", "a\r\nb\n");
+            redis.set("mail/string", "one\r\n");
+            redis.expire("mail/string", 3_600);
+            long expiresMillis = redis.pexpireTime("mail/string");
+            Locator keys = list(page, "mail/");
+            Locator key = card(page, "Key");
+
+            link(keys, "hash").click();
+            button(key, "Edit…").click();
+            field(key, "value").fill(field(key, "value").inputValue() + "three\n");
+            button(key, "Save").click();
+            assertThat(key.getByRole(AriaRole.TABLE)).containsText("three");
+            assertThat(redis.hget("mail/hash", "body")).isEqualTo("one\r\ntwo\r\nthree\r\n");
+
+            link(keys, "list").click();
+            assertThat(key).containsText("list, 1 element");
+            button(key, "Edit…").click();
+            assertThat(field(key, "value, in hexadecimal")).hasValue("61 0d 0a 62 0a");
+            field(key, "value, in hexadecimal").fill("61 0d 0a 63 0a");
+            button(key, "Save").click();
+            assertThat(key).containsText("Saved.");
+            assertThat(redis.lindex("mail/list", 0)).isEqualTo("a\r\nc\n");
+
+            link(keys, "string").click();
+            button(key, "Edit").click();
+            field(key, "Value").fill("one\ntwo");
+            button(key, "Save").click();
+            assertThat(key).containsText("Saved.");
+            assertThat(redis.get("mail/string")).isEqualTo("one\r\ntwo");
+            assertThat(redis.pexpireTime("mail/string")).isEqualTo(expiresMillis);
+        }
+    }
+
+    @Test
+    void aStreamShowsItsCounterWithoutRounding() throws IOException {
+        try (RedisConnection redis = new RedisConnection(cluster.redisPort("w1"))) {
+            redis.call("XADD", "counted", "1-1", "a", "b");
+            redis.call("XSETID", "counted", "2-1", "ENTRIESADDED", "9007199254740993");
+        }
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=counted")) {
+            assertThat(card(page, "Key")).containsText("9007199254740993");
+        }
+    }
+
+    @Test
+    void aCollectionALargeValueAndAFieldTakeATtlAsItIsDisplayed() {
+        try (Jedis redis = redis();
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
+            redis.hset("timed/hash", "a", "1");
+            redis.set("timed/large", "x".repeat(2 << 20));
+            Locator keys = list(page, "timed/");
+            Locator key = card(page, "Key");
+            for (String name : List.of("large", "hash")) {
+                link(keys, name).click();
+                assertThat(key).containsText("timed/" + name);
+                setTtl(key, "90min");
+                assertThat(key).containsText(Pattern.compile("(89|90) min left"));
+                assertThat(redis.ttl("timed/" + name)).isBetween(5_200L, 5_400L);
+            }
+            setTtl(key, "1200 d left");
+            assertThat(key).containsText("1200 d left");
+            setTtl(key, "none");
+            assertThat(key).containsText("TTLnone");
+
+            button(key, "Edit…").click();
+            field(key, "TTL").fill("soon");
+            button(key, "Save").click();
+            assertThat(key).containsText("A TTL is none, or a number");
+            field(key, "TTL").fill("90 min");
+            button(key, "Save").click();
+            assertThat(key).containsText(Pattern.compile("(89|90) min left"));
+            assertThat(redis.httl("timed/hash", "a").getFirst()).isBetween(5_200L, 5_400L);
+            assertThat(redis.ttl("timed/hash")).isEqualTo(-1);
+            assertThat(redis.strlen("timed/large")).isEqualTo(2 << 20);
+        }
+    }
+
+    private static void setTtl(Locator key, String ttl) {
+        button(key, "Set TTL…").click();
+        field(key, "TTL").fill(ttl);
+        button(key, "Save").click();
+    }
+
+    @Test
+    void aBinaryNameIsTypedAsItIsDisplayed() {
+        put("w1", "raw%FF", "bytes");
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?prefix=raw")) {
+            assertThat(link(card(page, "Keys"), "base64:cmF3/w==")).isVisible();
+            field(card(page, "Open or create a key"), "Key").fill("base64:cmF3/w==");
+            page.keyboard().press("Enter");
+            assertThat(card(page, "Key").locator("pre")).hasText("bytes");
+        }
+    }
+
+    @Test
+    void afterBackThePrefixBoxShowsWhatIsDeleted() {
+        put("w1", "back/kept/a", "v");
+        put("w1", "back/other/a", "v");
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?prefix=back/")) {
+            Locator keys = card(page, "Keys");
+            link(keys, "kept/").click();
+            assertThat(field(keys, "Prefix")).hasValue("back/kept/");
+            list(page, "back/other/");
+            page.goBack();
+            assertThat(link(keys, "kept/")).isVisible();
+            assertThat(field(keys, "Prefix")).hasValue("back/");
+
+            field(keys, "Prefix").fill("back/other/");
+            button(keys, "Delete prefix…").click();
+            button(keys, "Delete 1 key").click();
+            assertThat(keys).containsText("Done: 1 key deleted.");
+            assertThat(cluster.read("w1", "back/kept/a").status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aKeyIsDeletedRightAfterAnEditOfItsElement() {
+        try (Jedis redis = redis()) {
+            redis.hset("edited", "a", "1");
+            try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=edited")) {
+                Locator key = card(page, "Key");
+                button(key, "Edit…").click();
+                field(key, "value").fill("2");
+                // Only the edit itself can now make the page read the key again.
+                page.evaluate("() => { window.setTimeout = () => 0; }");
+                page.waitForResponse(
+                        response -> response.request().method().equals("POST"),
+                        () -> button(key, "Save").click());
+                button(key, "Delete…").click();
+                button(key, "Delete").click();
+                assertThat(key).containsText("Deleted.");
+            }
+            assertThat(redis.exists("edited")).isFalse();
+        }
+    }
+
+    @Test
+    void aKeyThatKeepsChangingIsOverwrittenAndDeletedAfterAWarning() {
+        try (Jedis redis = redis();
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=busy")) {
+            redis.incr("busy");
+            page.route(Pattern.compile("/ui/api/kv/busy"), route -> {
+                if (!route.request().method().equals("GET")) {
+                    redis.incr("busy");
+                }
+                route.resume();
+            });
+            Locator key = card(page, "Key");
+            button(key, "Edit").click();
+            field(key, "Value").fill("100");
+            List.of("Save", "Overwrite theirs", "Overwrite anyway")
+                    .forEach(name -> button(key, name).click());
+            assertThat(key).containsText("Saved.");
+            assertThat(redis.get("busy")).isEqualTo("100");
+
+            button(key, "Delete…").click();
+            button(key, "Delete").click();
+            assertThat(key).containsText("Not deleted.");
+            assertThat(redis.get("busy")).isEqualTo("101");
+            button(key, "Delete anyway").click();
+            assertThat(key).containsText("Deleted.");
+            assertThat(redis.exists("busy")).isFalse();
+
+            PageBrowser.go(page, "Overview");
+            PageBrowser.write(page, "busy", "200");
+            assertThat(redis.get("busy")).isEqualTo("200");
+        }
+    }
+
+    @Test
+    void anUnsavedEditIsDroppedOnlyAfterAQuestion() {
+        try (Jedis redis = redis();
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
+            redis.set("unsaved/string", "old");
+            redis.hset("unsaved/hash", "a", "old");
+            Locator keys = list(page, "unsaved/");
+            Locator key = card(page, "Key");
+            link(keys, "string").click();
+            button(key, "Edit").click();
+            field(key, "Value").fill("mine");
+            String url = page.url();
+            List<Runnable> ways = List.of(
+                    () -> link(keys, "hash").click(),
+                    () -> link(key, "Close").click(),
+                    () -> PageBrowser.go(page, "Cluster"),
+                    () -> page.evaluate("history.back()"),
+                    () -> page.evaluate("location.reload()"));
+            for (Runnable leave : ways) {
+                PageBrowser.answer(page, false, leave);
+                assertThat(page).hasURL(url);
+                assertThat(field(key, "Value")).hasValue("mine");
+            }
+            assertThat(PageBrowser.answer(page, true, ways.getFirst())).contains("unsaved changes");
+
+            button(key, "Edit…").click();
+            field(key, "value").fill("mine");
+            PageBrowser.answer(page, false, ways.get(2));
+            redis.del("unsaved/hash");
+            assertThat(key).containsText("This key does not exist.");
+            assertThat(field(key, "value")).hasValue("mine");
+            assertThat(redis.get("unsaved/string")).isEqualTo("old");
+        }
+    }
+
+    @Test
+    void aLargeDocumentIsShownAsJsonAndDownloaded() throws IOException {
+        String document = "{\"id\":9007199254740993,\"text\":\"" + "ä, b ".repeat(400_000) + "\"}";
+        try (RedisConnection redis = new RedisConnection(cluster.redisPort("w1"))) {
+            assertThat(redis.call("JSON.SET", "long-document", "$", document)).isEqualTo("OK");
+        }
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=long-document")) {
+            Locator key = card(page, "Key");
+            assertThat(key).containsText("The beginning of 2.29 MiB");
+            assertThat(key.locator("pre").textContent())
+                    .startsWith("{\n  \"id\": 9007199254740993,\n  \"text\": \"ä, b ä, b ");
+            assertThat(key.getByRole(AriaRole.TABLE)).hasCount(0);
+            Path file =
+                    page.waitForDownload(() -> button(key, "Download").click()).path();
+            assertThat(Files.readString(file).equals(document)).isTrue();
         }
     }
 
@@ -302,7 +534,7 @@ class WebPageKeysIT {
     void aLargeStringIsDownloadedAndALargeElementIsCut() throws IOException {
         byte[] content = new byte[3 << 20];
         new Random(1).nextBytes(content);
-        try (Jedis redis = new Jedis("127.0.0.1", cluster.redisPort("w1"), TIMEOUT_MILLIS)) {
+        try (Jedis redis = redis()) {
             redis.set("large/string".getBytes(StandardCharsets.UTF_8), content);
             redis.rpush("large/list", "x".repeat(content.length));
         }

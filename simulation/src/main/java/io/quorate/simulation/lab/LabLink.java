@@ -30,7 +30,18 @@ public final class LabLink {
 
     /** Only the page reads {@code step} and {@code at}, which say where it opens the run. */
     private static final Set<String> NAMES = Set.of(
-            "build", "seed", "beside", "clicks", "stop", "until", "lesson", "simulate", "faults", "partition", "step", "at");
+            "build",
+            "seed",
+            "beside",
+            "clicks",
+            "stop",
+            "until",
+            "lesson",
+            "simulate",
+            "faults",
+            "partition",
+            "step",
+            "at");
 
     private final Map<String, List<String>> parameters = new HashMap<>();
 
