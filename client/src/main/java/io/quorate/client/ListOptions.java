@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * <p>Immutable and thread-safe.
  *
- * @param prefix the key prefix; empty for all keys
+ * @param prefix the key prefix; empty for all keys of the database
  * @param pageSize the maximum number of keys per page, 1 to {@value io.quorate.api.ScanRequest#MAX_LIMIT}
  * @param from the cursor of an earlier page with the same prefix; empty to start at the first key
  * @param values whether to include the values

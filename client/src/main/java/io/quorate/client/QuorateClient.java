@@ -24,8 +24,10 @@ import io.quorate.client.transaction.TransactionResult;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +49,21 @@ import org.jspecify.annotations.Nullable;
  * errors: {@link IllegalArgumentException} for an argument that the HTTP API cannot
  * express, and {@link IllegalStateException} for a closed client. Watches and listings, which have no single result,
  * fail with {@link WatchEndedException} and {@link ListingEndedException}. An interrupted call returns what is known so
- * far, and leaves the interrupt status set. A key must have 1 to {@value io.quorate.api.Limits#MAX_KEY_BYTES} bytes;
- * any other key yields an error result. A {@code String} key stands for its UTF-8 bytes.
+ * far, and leaves the interrupt status set. A key has at most {@value io.quorate.api.Limits#MAX_KEY_BYTES} bytes;
+ * a longer one yields an error result. A {@code String} key stands for its UTF-8 bytes.
+ *
+ * <p>A new client uses the cluster's {@linkplain #shardedDatabase sharded database}. Redis clients start in database 0, which
+ * is another one in a cluster of {@code quorate serve}: their keys are then in {@code client.database(0)}.
  *
  * <p>Thread-safe. Share one client across the whole process.
  */
 public final class QuorateClient implements AutoCloseable {
+    private static final int DATABASES = 256;
+
+    /** The client that owns the connections. */
+    private final QuorateClient root;
+
+    private final Map<Integer, QuorateClient> views = new ConcurrentHashMap<>();
     private final CallRunner runner;
     private final ClientWatches watches;
     private final Transactions transactions;
@@ -60,6 +71,12 @@ public final class QuorateClient implements AutoCloseable {
     private final Deque<UUID> freeLeaseIds = new ConcurrentLinkedDeque<>();
 
     QuorateClient(CallRunner runner, ClientWatches watches, Transactions transactions) {
+        this(null, runner, watches, transactions);
+    }
+
+    private QuorateClient(
+            @Nullable QuorateClient root, CallRunner runner, ClientWatches watches, Transactions transactions) {
+        this.root = root == null ? this : root;
         this.transactions = transactions;
         this.runner = runner;
         this.watches = watches;
@@ -76,6 +93,39 @@ public final class QuorateClient implements AutoCloseable {
         QuorateClientBuilder builder = builder().address(address);
         List.of(moreAddresses).forEach(builder::address);
         return builder.build();
+    }
+
+    /**
+     * Returns a view of this client whose reads, writes, listings, watches, transactions and locks are in a database. It shares
+     * the connections and limits, and closing it does nothing. No request is sent. Its calls need a worker of release 0.7.0 or
+     * later, and fail with {@code bad-request} if the cluster has none.
+     *
+     * @param number 0 to 255, as for SELECT in Redis
+     * @throws IllegalArgumentException for any other number
+     */
+    public QuorateClient database(int number) {
+        if (number < 0 || number >= DATABASES) {
+            throw new IllegalArgumentException(
+                    "a database has a number from 0 to " + (DATABASES - 1) + ", not " + number);
+        }
+        return root.views.computeIfAbsent(number, any -> {
+            CallRunner view = root.runner.in(number);
+            return new QuorateClient(root, view, root.watches.in(number), transactions.with(view));
+        });
+    }
+
+    /** Returns the operations that span the databases of the cluster. No request is sent. */
+    public AllDatabases allDatabases() {
+        return new AllDatabases(root.runner, root.watches);
+    }
+
+    /**
+     * Asks the cluster for the number of the database that spans all partitions, which a new client uses. It needs no permission.
+     *
+     * @throws QuorateException if the request failed
+     */
+    public int shardedDatabase() {
+        return root.runner.call(ClientCalls.shardedDatabase());
     }
 
     /** Returns a view of this client that converts values with the codec. */
@@ -231,7 +281,7 @@ public final class QuorateClient implements AutoCloseable {
      * applied at most once.
      *
      * @param items 1 to {@value io.quorate.api.WriteRequest#MAX_COMMANDS} items. Reads beyond a total of 4 MiB fail
-     *     with {@code value-too-large}; the request is limited to 6 MiB of JSON
+     *     with {@code value-too-large}; the request is limited to 8 MiB of JSON
      * @return the results, in the order of the items. An unknown outcome can be resolved with {@link #write(Command,
      *     WriteResult.Unknown)}
      * @throws IllegalArgumentException for an invalid number of items, and as for {@link #write(Command)}
@@ -404,10 +454,9 @@ public final class QuorateClient implements AutoCloseable {
 
     /**
      * Deletes up to {@value ListOptions#PAGE_SIZE} keys with a prefix, not atomically. Repeat the call with the returned
-     * cursor until there is none. The keys of a Redis database are deleted only if the prefix begins with its whole prefix,
-     * such as <code>{redis:1}</code>.
+     * cursor until there is none.
      *
-     * @param prefix empty for all keys outside those databases
+     * @param prefix empty for all keys of the database
      * @param cursor empty for the first call
      */
     public DeletePrefixResult deletePrefix(Bytes prefix, Optional<String> cursor) {
@@ -440,7 +489,7 @@ public final class QuorateClient implements AutoCloseable {
         return runner.call(ClientCalls.elements(key, cursor, limit, true));
     }
 
-    /** Counts the keys with a prefix. An empty prefix counts all keys. */
+    /** Counts the keys with a prefix. An empty prefix counts all keys of the database. */
     public CountResult count(Bytes prefix) {
         return runner.call(ClientCalls.count(prefix));
     }
@@ -463,11 +512,14 @@ public final class QuorateClient implements AutoCloseable {
 
     /**
      * Closes all connections and watches. Calls in flight return immediately; a write that may have been accepted
-     * returns {@link WriteResult.Unknown}. Later calls throw {@link IllegalStateException}.
+     * returns {@link WriteResult.Unknown}. Later calls throw {@link IllegalStateException}. Closing the view of a
+     * {@link #database} does nothing.
      */
     @Override
     public void close() {
-        watches.close();
-        runner.close();
+        if (root.equals(this)) {
+            watches.close();
+            runner.close();
+        }
     }
 }

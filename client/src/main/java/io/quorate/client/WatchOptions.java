@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * <p>Immutable and thread-safe.
  *
- * @param prefix the key prefix; empty for all keys
+ * @param prefix the key prefix; empty for all keys of the database
  * @param from the position of an event from an earlier watch with the same prefix; empty to start now
  * @param values whether put events include the value
  */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.api.Value;
 import io.quorate.client.ScriptedWorker.Received;
@@ -80,7 +81,7 @@ class ClientBatchTest {
 
     @Test
     void anInvalidKeyOrOversizedBatchIsRejectedWithoutARequest() {
-        BatchItem wrong = new BatchItem.Read(Bytes.utf8("k".repeat(4_097)));
+        BatchItem wrong = new BatchItem.Read(Bytes.utf8("k".repeat(Limits.MAX_KEY_BYTES + 1)));
         BatchItem large = new BatchItem.Write(new Command.Put(KEY, Value.json("v".repeat(1 << 20))));
         BatchItem escaped = new BatchItem.Write(new Command.Put(KEY, Value.json("\0".repeat(1 << 20))));
 

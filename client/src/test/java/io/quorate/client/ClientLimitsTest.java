@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.client.ReadResult.Found;
 import io.quorate.client.ReadResult.NotServed;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ClientLimitsTest {
     private static final Bytes KEY = Bytes.utf8("k");
-    private static final Bytes LONG_KEY = Bytes.utf8("k".repeat(4_097));
+    private static final Bytes LONG_KEY = Bytes.utf8("k".repeat(Limits.MAX_KEY_BYTES + 1));
 
     private final ScriptedWorker worker = new ScriptedWorker();
     private final CountDownLatch never = new CountDownLatch(1);
@@ -118,10 +119,10 @@ class ClientLimitsTest {
                             NotServed.class,
                             refused -> assertThat(refused.why().is(Problem.KEY_TOO_LARGE))
                                     .isTrue());
-            assertThat(client.async().delete(Bytes.EMPTY).join())
+            assertThat(client.async().delete(LONG_KEY).join())
                     .isInstanceOfSatisfying(
                             NotApplied.class,
-                            refused -> assertThat(refused.why().is(Problem.BAD_REQUEST))
+                            refused -> assertThat(refused.why().is(Problem.KEY_TOO_LARGE))
                                     .isTrue());
         }
         assertThat(worker.received()).isEmpty();

@@ -61,6 +61,7 @@ public final class ScriptedWorker implements AutoCloseable {
         server.createContext("/kv", this::response);
         server.createContext("/batch", this::response);
         server.createContext("/watch", this::response);
+        server.createContext("/request", this::response);
         server.start();
     }
 
@@ -158,6 +159,10 @@ public final class ScriptedWorker implements AutoCloseable {
     /** Returns the received requests, except those for the map and for sessions. */
     public List<Received> received() {
         return received;
+    }
+
+    List<Received> sessions() {
+        return sessions;
     }
 
     int sessionsOpened() {

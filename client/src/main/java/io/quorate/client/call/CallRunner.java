@@ -28,7 +28,24 @@ public final class CallRunner implements AutoCloseable {
     /** @param executor runs each task on a thread that may block */
     public CallRunner(
             Router router, Transport transport, CallTiming timing, ClientSettings settings, Executor executor) {
-        RetryLoop retryLoop = new RetryLoop(router, transport, timing, settings);
+        this(
+                router,
+                new RetryLoop(router, transport, timing, settings),
+                transport,
+                timing,
+                settings,
+                executor,
+                new Semaphore(settings.maxInFlight()));
+    }
+
+    private CallRunner(
+            Router router,
+            RetryLoop retryLoop,
+            Transport transport,
+            CallTiming timing,
+            ClientSettings settings,
+            Executor executor,
+            Semaphore permits) {
         this.context =
                 new ClientCall.Context(retryLoop, new SessionWrites(retryLoop, router, timing, settings), router);
         this.router = router;
@@ -36,7 +53,13 @@ public final class CallRunner implements AutoCloseable {
         this.timing = timing;
         this.settings = settings;
         this.executor = executor;
-        this.permits = new Semaphore(settings.maxInFlight());
+        this.permits = permits;
+    }
+
+    /** Returns a runner for the calls in a database, which shares the connections and the permits. */
+    public CallRunner in(int database) {
+        return new CallRunner(
+                router.in(database), context.retryLoop().in(database), transport, timing, settings, executor, permits);
     }
 
     /** Runs the call on the calling thread, waiting for a permit until the deadline. */

@@ -11,6 +11,7 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
+import io.quorate.client.AllDatabases;
 import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
@@ -19,6 +20,7 @@ import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
 import io.quorate.client.PageResult;
+import io.quorate.client.QuorateException;
 import io.quorate.client.ReadOptions;
 import io.quorate.client.ReadResult;
 import io.quorate.client.RecordsResult;
@@ -26,6 +28,7 @@ import io.quorate.client.Refusal;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
 import io.quorate.client.call.RetryableRead.Kind;
+import io.quorate.client.http.Header;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.BatchRequests;
@@ -37,13 +40,17 @@ import io.quorate.client.protocol.WriteReply;
 import io.quorate.client.transaction.CommitResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Validates arguments and builds the calls of both the blocking and the asynchronous client. */
 public final class ClientCalls {
     /** The length of the suffix that an item adds to its batch's idempotency key: {@code #} and three digits. */
     private static final int ITEM_SUFFIX_CHARS = 4;
+
+    private static final int MAX_PREFIX_BYTES = 4_096;
 
     private ClientCalls() {}
 
@@ -57,8 +64,45 @@ public final class ClientCalls {
     }
 
     public static RoutedCall<PageResult> page(ListOptions options) {
-        return new RoutedCall<>(
-                routeOf(options.prefix()), new RetryablePage(options), validatePrefix(options.prefix()));
+        Retryable<PageResult> call = new RetryablePage<>(
+                options, response -> ReadReplies.page(response, options.from()), PageResult.NotServed::new);
+        return new RoutedCall<>(routeOf(options.prefix()), call, validatePrefix(options.prefix()));
+    }
+
+    public static RoutedCall<AllDatabases.Page> pageOfAll(ListOptions options) {
+        return atAnyWorker(new RetryablePage<>(
+                options, response -> ReadReplies.pageOfAll(response, options.from()), ClientCalls::fail));
+    }
+
+    /** Any key serves. With the database, a worker responds only once it knows their numbers. */
+    public static RoutedCall<Integer> shardedDatabase() {
+        return read("/map?key=k&db=0", ReadReplies::shardedDatabase, ClientCalls::fail);
+    }
+
+    public static RoutedCall<Map<Integer, Bytes>> indexDefinitions() {
+        return read("/indexes/definitions", ReadReplies::indexDefinitions, ClientCalls::fail);
+    }
+
+    public static RoutedCall<ReadResult> functions() {
+        return read("/functions", ReadReplies::single, ReadResult.NotServed::new);
+    }
+
+    public static RoutedCall<WriteResult> putFunctions(Bytes payload, Revision expected) {
+        return atAnyWorker(RetryableWrite.of(KeyRequests.putFunctions(payload, expected), randomKey()));
+    }
+
+    private static <T> RoutedCall<T> read(
+            String target, Function<WireReply.Response, Optional<T>> reader, Function<Refusal, T> notServed) {
+        return atAnyWorker(new RetryableRead<>(WireRequest.get(target), Kind.LINEARIZABLE, reader, notServed));
+    }
+
+    private static <T> RoutedCall<T> atAnyWorker(ClientCall<T> call) {
+        return new RoutedCall<>(routeOf(Bytes.EMPTY), call, Optional.empty());
+    }
+
+    @SuppressWarnings("TypeParameterUnusedInFormals") // It never returns.
+    private static <T> T fail(Refusal why) {
+        throw new QuorateException(why);
     }
 
     public static RoutedCall<ElementsResult> elements(Bytes key, Optional<String> cursor, int limit, boolean withTtls) {
@@ -74,7 +118,7 @@ public final class ClientCalls {
         List<BatchItem> items =
                 keys.stream().<BatchItem>map(BatchItem.Read::new).toList();
         requireSize(items);
-        WireRequest request = BatchRequests.batch(items, false);
+        WireRequest request = BatchRequests.batch(items, List.of(), false);
         Retryable<RecordsResult> call = new RetryableRead<>(
                 request,
                 Kind.LINEARIZABLE,
@@ -121,14 +165,21 @@ public final class ClientCalls {
         return batch(items, randomKey());
     }
 
-    public static RoutedCall<List<BatchItemResult>> batch(List<BatchItem> given, String idempotencyKey) {
+    public static RoutedCall<List<BatchItemResult>> batch(List<BatchItem> items, String idempotencyKey) {
+        return batch(items, List.of(), idempotencyKey);
+    }
+
+    /** @param databases that of each item; empty if they are in the database of the call */
+    public static RoutedCall<List<BatchItemResult>> batch(
+            List<BatchItem> given, List<Integer> databases, String idempotencyKey) {
         requireIdempotencyKey(idempotencyKey, IdempotencyKey.MAX_CHARS - ITEM_SUFFIX_CHARS);
         List<BatchItem> items = List.copyOf(given);
         requireSize(items);
         if (items.stream().anyMatch(ClientCalls::isGet)) {
             throw new IllegalArgumentException("use BatchItem.Read for reads in a batch that is not atomic");
         }
-        WireRequest request = BatchRequests.batch(sendable(items), false, idempotencyKey);
+        WireRequest request = BatchRequests.batch(sendable(items), databases, false)
+                .withHeader(Header.IDEMPOTENCY_KEY, idempotencyKey);
         Retryable<List<BatchItemResult>> call =
                 new RetryableBatch(request, items, idempotencyKey, System::currentTimeMillis);
         return new RoutedCall<>(items.get(0).key(), call, validate(items, request));
@@ -171,24 +222,37 @@ public final class ClientCalls {
     }
 
     public static RoutedCall<CommitResult> commit(List<Command> commands, WriteOptions options) {
+        return commit(commands, List.of(), options);
+    }
+
+    /** @param databases that of each command; empty if they are in the database of the call */
+    public static RoutedCall<CommitResult> commit(
+            List<Command> commands, List<Integer> databases, WriteOptions options) {
         requireAtomic(options);
         return commit(
                 commands,
+                databases,
                 options,
                 options.idempotencyKey().filter(SessionHeader::matches).isPresent());
     }
 
     public static RoutedCall<CommitResult> commit(List<Command> commands, CommitResult.Unknown earlier) {
-        return commit(commands, WriteOptions.defaults().idempotencyKey(earlier.idempotencyKey()), /* resent= */ true);
+        return commit(
+                commands,
+                List.of(),
+                WriteOptions.defaults().idempotencyKey(earlier.idempotencyKey()),
+                /* resent= */ true);
     }
 
     /** A batch that only reads is retried like a read, so the cluster records nothing for it. */
-    private static RoutedCall<CommitResult> commit(List<Command> given, WriteOptions options, boolean resent) {
+    private static RoutedCall<CommitResult> commit(
+            List<Command> given, List<Integer> databases, WriteOptions options, boolean resent) {
         List<Command> commands = List.copyOf(given);
         List<BatchItem> items =
                 commands.stream().<BatchItem>map(BatchItem.Write::new).toList();
         requireSize(items);
-        WireRequest request = BatchRequests.batch(sendable(items), true).withAcks(options.acks());
+        WireRequest request =
+                BatchRequests.batch(sendable(items), databases, true).withAcks(options.acks());
         ClientCall<CommitResult> call;
         if (options.idempotencyKey().isPresent()) {
             RetryableWrite<CommitResult> write = RetryableWrite.commit(
@@ -243,7 +307,7 @@ public final class ClientCalls {
         return singlePartition ? prefix : Bytes.utf8(randomKey());
     }
 
-    private static String randomKey() {
+    public static String randomKey() {
         return UUID.randomUUID().toString();
     }
 
@@ -286,19 +350,18 @@ public final class ClientCalls {
     }
 
     static Optional<Refusal> validateKey(Bytes key) {
-        return key.isEmpty() ? Optional.of(Refusal.of(Problem.BAD_REQUEST, "The key is empty.")) : tooLong("key", key);
+        return tooLong("key", key, Limits.MAX_KEY_BYTES);
     }
 
     private static Optional<Refusal> validatePrefix(Bytes prefix) {
-        return tooLong("prefix", prefix);
+        return tooLong("prefix", prefix, MAX_PREFIX_BYTES);
     }
 
-    private static Optional<Refusal> tooLong(String what, Bytes bytes) {
-        return bytes.length() <= Limits.MAX_KEY_BYTES
+    private static Optional<Refusal> tooLong(String what, Bytes bytes, int limit) {
+        return bytes.length() <= limit
                 ? Optional.empty()
                 : Optional.of(Refusal.of(
                         Problem.KEY_TOO_LARGE,
-                        "The " + what + " has " + bytes.length() + " bytes; the limit is " + Limits.MAX_KEY_BYTES
-                                + "."));
+                        "The " + what + " has " + bytes.length() + " bytes; the limit is " + limit + "."));
     }
 }

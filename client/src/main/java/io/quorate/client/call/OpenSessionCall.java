@@ -5,12 +5,11 @@ import io.quorate.api.Problem;
 import io.quorate.api.Session;
 import io.quorate.client.Refusal;
 import io.quorate.client.http.Header;
-import io.quorate.client.http.UriEncoding;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
+import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ProblemBody;
-import java.util.Map;
 import java.util.Optional;
 
 /** Opens a session. Retries are safe, because each attempt opens a separate session. */
@@ -26,11 +25,7 @@ final class OpenSessionCall extends CallState<OpenSessionCall.Result> implements
 
     OpenSessionCall(Bytes key, int partition) {
         super(Result.Rejected::new);
-        this.request = new WireRequest(
-                "POST",
-                "/sessions?key=" + UriEncoding.encode(key),
-                Map.of(Header.PARTITION, Integer.toString(partition)),
-                Optional.empty());
+        this.request = KeyRequests.openSession(key).withHeader(Header.PARTITION, Integer.toString(partition));
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.quorate.client.timing.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -33,13 +34,31 @@ final class RetryLoop {
     private final CallTiming timing;
     private final ClientSettings settings;
     private final AtomicInteger roundRobin = new AtomicInteger();
-    private volatile boolean everReached;
+    private final AtomicBoolean everReached;
+    private final int database;
 
     RetryLoop(Router router, Transport transport, CallTiming timing, ClientSettings settings) {
+        this(router, transport, timing, settings, new AtomicBoolean(), WireRequest.DEFAULT_DATABASE);
+    }
+
+    private RetryLoop(
+            Router router,
+            Transport transport,
+            CallTiming timing,
+            ClientSettings settings,
+            AtomicBoolean everReached,
+            int database) {
+        this.everReached = everReached;
+        this.database = database;
         this.router = router;
         this.transport = transport;
         this.timing = timing;
         this.settings = settings;
+    }
+
+    /** Returns a loop whose requests select a database. */
+    RetryLoop in(int other) {
+        return new RetryLoop(router.in(other), transport, timing, settings, everReached, other);
     }
 
     /** Returns the result. An interrupt stops the retries, and the interrupt status stays set. */
@@ -59,7 +78,7 @@ final class RetryLoop {
         int failures = 0;
         for (int attempt = 1; attempt <= settings.maxAttempts() && canAttempt(deadline); attempt++) {
             List<KnownWorker> workers = List.of();
-            boolean mayRecover = everReached;
+            boolean mayRecover = everReached.get();
             WireReply reply;
             Candidates candidates = router.candidates(key, deadline);
             if (candidates instanceof Candidates.None none) {
@@ -68,11 +87,12 @@ final class RetryLoop {
             } else {
                 workers = ((Candidates.Known) candidates)
                         .rotated(offset, call.isForAnyReplica() ? settings.region() : "");
-                WireRequest request = call.request();
+                WireRequest request = call.request().inDatabase(database);
                 if (isLarge(request)) {
                     deadline = Deadline.in(settings.largeValueExtension(), initial.atNanos());
                 }
-                reply = send(rotation.next(workers), call, request, deadline);
+                KnownWorker worker = rotation.next(workers);
+                reply = rotation.judged(send(worker, call, request, deadline), worker, workers);
             }
             Optional<T> result = call.onReply(reply);
             if (result.isPresent()) {
@@ -117,7 +137,9 @@ final class RetryLoop {
             call.onReply(new WireReply.Lost("the thread was interrupted while waiting for the response"));
             throw e;
         }
-        everReached |= !(reply instanceof WireReply.NotSent);
+        if (!(reply instanceof WireReply.NotSent)) {
+            everReached.set(true);
+        }
         if (indicatesStaleMap(worker, call, reply)) {
             router.invalidate();
         }

@@ -1,15 +1,15 @@
 package io.quorate.client.call;
 
 import io.quorate.client.ListOptions;
-import io.quorate.client.PageResult;
+import io.quorate.client.Refusal;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.KeyRequests;
-import io.quorate.client.protocol.ReadReplies;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A page of a listing. If the response is too large, the page is requested again with fewer keys. */
-final class RetryablePage extends RetryableRead<PageResult> {
+final class RetryablePage<T> extends RetryableRead<T> {
     /**
      * The size limit of a page, as a multiple of the limit for one read. A worker's page holds up to 4 MiB of keys and
      * values, plus JSON overhead.
@@ -23,12 +23,9 @@ final class RetryablePage extends RetryableRead<PageResult> {
     /** Squared after each use: a worker caps a page by bytes, so a much smaller limit may return the same page. */
     private long divisor = 4;
 
-    RetryablePage(ListOptions options) {
-        super(
-                KeyRequests.page(options, options.pageSize()),
-                Kind.LINEARIZABLE,
-                response -> ReadReplies.page(response, options.from()),
-                PageResult.NotServed::new);
+    RetryablePage(
+            ListOptions options, Function<WireReply.Response, Optional<T>> reader, Function<Refusal, T> notServed) {
+        super(KeyRequests.page(options, options.pageSize()), Kind.LINEARIZABLE, reader, notServed);
         this.options = options;
         this.keys = options.pageSize();
     }
@@ -39,7 +36,7 @@ final class RetryablePage extends RetryableRead<PageResult> {
     }
 
     @Override
-    public Optional<PageResult> onReply(WireReply reply) {
+    public Optional<T> onReply(WireReply reply) {
         if (reply instanceof WireReply.TooLarge && keys > 1) {
             keys = (int) Math.max(1, keys / divisor);
             divisor *= divisor;

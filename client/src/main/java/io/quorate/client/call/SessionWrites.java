@@ -114,7 +114,7 @@ final class SessionWrites {
         for (int attempt = 0; attempt < MAX_SESSION_RETRIES; attempt++) {
             WriteId id = allocateId(key, deadline);
             if (id instanceof WriteId.RandomKey) {
-                return retryLoop.run(key, write.withId().apply(UUID.randomUUID().toString()), deadline);
+                return withRandomKey(key, write, deadline);
             }
             if (id instanceof WriteId.Unavailable unavailable) {
                 return write.rejected(unavailable.why());
@@ -123,6 +123,10 @@ final class SessionWrites {
             T result = retryLoop.run(key, write.withId().apply(slot.writeId()), deadline);
             WriteResult known = write.outcome().apply(result);
             slot.complete(known);
+            if (known instanceof WriteResult.NotApplied refused && isOfOtherPartition(refused.why())) {
+                slot.session().retire();
+                return withRandomKey(key, write, deadline);
+            }
             if (!(known instanceof WriteResult.NotApplied rejected
                     && rejected.why().is(Problem.SESSION_ENDED))) {
                 return result;
@@ -131,6 +135,15 @@ final class SessionWrites {
             ended = rejected.why();
         }
         return write.rejected(ended);
+    }
+
+    /** The map does not tell the partition of a few names, such as the empty one, and its databases may be out of date. */
+    private static boolean isOfOtherPartition(Refusal why) {
+        return why.is(Problem.BAD_REQUEST) && why.detail().endsWith("open a session for the key");
+    }
+
+    private <T> T withRandomKey(Bytes key, Write<T> write, Deadline deadline) {
+        return retryLoop.run(key, write.withId().apply(UUID.randomUUID().toString()), deadline);
     }
 
     private WriteId allocateId(Bytes key, Deadline deadline) {

@@ -21,6 +21,9 @@ public final class Header {
     /** The length of the longest chunked string that the client accepts. */
     public static final String MAX_BYTES = "Quorate-Max-Bytes";
 
+    /** The method of a request whose target is in the body. */
+    static final String METHOD = "Quorate-Method";
+
     /** The worker whose replica served a read. */
     public static final String SERVED_BY = "Quorate-Served-By";
 

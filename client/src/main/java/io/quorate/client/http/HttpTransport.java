@@ -50,7 +50,7 @@ public final class HttpTransport implements Transport, StreamTransport {
         private final CompletableFuture<HttpResponse<T>> response;
 
         Exchange(Address address, WireRequest request, BodyHandler<T> bodyHandler) throws UnknownHostException {
-            response = http.sendAsync(request(address, request), bodyHandler);
+            response = http.sendAsync(request(address, request.framed()), bodyHandler);
             inFlight.add(this);
             if (closed) {
                 response.cancel(true);

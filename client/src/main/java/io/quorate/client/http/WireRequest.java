@@ -12,6 +12,13 @@ import java.util.Optional;
  * @param target the path and query
  */
 public record WireRequest(String method, String target, Map<String, String> headers, Optional<Bytes> body) {
+    /** In place of a database's number: the sharded one, for which a request needs no parameter. */
+    public static final int DEFAULT_DATABASE = -1;
+
+    public static final int ALL_DATABASES = -2;
+
+    private static final int MAX_TARGET_CHARS = 20_000;
+
     public WireRequest {
         headers = Map.copyOf(headers);
     }
@@ -26,6 +33,26 @@ public record WireRequest(String method, String target, Map<String, String> head
     public WireRequest withParameter(String parameter, String value) {
         String separator = target.contains("?") ? "&" : "?";
         return new WireRequest(method, target + separator + parameter + "=" + value, headers, body);
+    }
+
+    public WireRequest inDatabase(int database) {
+        return database == DEFAULT_DATABASE
+                ? this
+                : withParameter("db", database == ALL_DATABASES ? "all" : Integer.toString(database));
+    }
+
+    /** Returns the request as it is sent. A target that is too long for a request line is the first line of a body. */
+    WireRequest framed() {
+        if (target.length() <= MAX_TARGET_CHARS) {
+            return this;
+        }
+        Bytes line = Bytes.utf8(target + "\n");
+        Bytes rest = body.orElse(Bytes.EMPTY);
+        byte[] both = new byte[line.length() + rest.length()];
+        line.copyTo(both, 0);
+        rest.copyTo(both, line.length());
+        return new WireRequest("POST", "/request", headers, Optional.of(Bytes.wrap(both)))
+                .withHeader(Header.METHOD, method);
     }
 
     /** Requests this many acknowledgements. {@link WriteRequest#AS_THE_CLUSTER} adds no parameter. */

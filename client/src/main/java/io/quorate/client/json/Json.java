@@ -38,8 +38,12 @@ public sealed interface Json {
 
     /** Returns the member if it is a 64-bit integer. */
     default OptionalLong number(String name) {
+        return member(name).map(Json::asLong).orElseGet(OptionalLong::empty);
+    }
+
+    default OptionalLong asLong() {
         try {
-            return member(name).orElse(null) instanceof NumberValue number
+            return this instanceof NumberValue number
                     ? OptionalLong.of(Long.parseLong(number.digits()))
                     : OptionalLong.empty();
         } catch (NumberFormatException notAnInteger) {

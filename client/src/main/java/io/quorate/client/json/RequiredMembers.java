@@ -47,7 +47,7 @@ public record RequiredMembers(Json json) {
     }
 
     public Bytes key() {
-        return bytes("key").orElseThrow(MissingException::new);
+        return required(bytes("key"));
     }
 
     public Revision revision() {
@@ -71,7 +71,7 @@ public record RequiredMembers(Json json) {
     }
 
     /** Returns the bytes of {@code name}, or the decoded bytes of {@code <name>Base64}. */
-    private Optional<Bytes> bytes(String name) {
+    public Optional<Bytes> bytes(String name) {
         Optional<String> text = json.text(name);
         if (text.isPresent()) {
             return text.map(Bytes::utf8);

@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Encodes batches as HTTP requests. Throws for arguments that the HTTP API cannot express. */
 public final class BatchRequests {
-    /** The size limit of a request body. A worker accepts at most 6 MiB plus 1 KiB. */
+    /** The size limit of a request body. A worker accepts 1 KiB more. */
     public static final int MAX_BODY_BYTES = 8 << 20;
 
     /** The size limit of a response. A worker returns up to 4 MiB of values and 128 keys, plus JSON overhead. */
@@ -27,6 +28,9 @@ public final class BatchRequests {
 
     /** An entity tag that matches no key, for a condition with an empty list of revisions. */
     private static final String UNMATCHABLE_ETAG = "\"\"";
+
+    /** A longer key is sent in Base64, because the escapes of JSON could make it six times as long. */
+    private static final int MAX_TEXT_KEY_BYTES = 4_096;
 
     private static final String PATH = "/batch";
 
@@ -55,12 +59,19 @@ public final class BatchRequests {
      * @throws IllegalArgumentException for an item that the HTTP API cannot express
      */
     public static WireRequest batch(List<BatchItem> items, boolean atomic, String idempotencyKey) {
-        return batch(items, atomic).withHeader(Header.IDEMPOTENCY_KEY, idempotencyKey);
+        return batch(items, List.of(), atomic).withHeader(Header.IDEMPOTENCY_KEY, idempotencyKey);
     }
 
-    /** Encodes a batch without an idempotency key. */
-    public static WireRequest batch(List<BatchItem> items, boolean atomic) {
-        return batch(items.stream().map(BatchRequests::json), atomic);
+    /**
+     * Encodes a batch without an idempotency key.
+     *
+     * @param databases that of each item; empty if they are in the database of the request
+     */
+    public static WireRequest batch(List<BatchItem> items, List<Integer> databases, boolean atomic) {
+        return batch(
+                IntStream.range(0, items.size())
+                        .mapToObj(at -> json(items.get(at), databases.isEmpty() ? "" : ",\"db\":" + databases.get(at))),
+                atomic);
     }
 
     /** Builds a request without an idempotency key from encoded items. */
@@ -73,13 +84,13 @@ public final class BatchRequests {
     /** Encodes a command of a bulk write. The worker validates the value, so that a bad one fails only its own command. */
     public static String bulkItem(Command command) {
         if (command instanceof Command.Delete) {
-            return json(new BatchItem.Write(command));
+            return json(new BatchItem.Write(command), "");
         }
         if (!(command instanceof Command.Put put)) {
             throw new IllegalArgumentException("a bulk write accepts only puts and deletes");
         }
         StringBuilder json = new StringBuilder("{\"op\":\"put\"");
-        append(json, "key", put.key());
+        appendKey(json, put.key());
         append(json, "value", put.value().bytes());
         if (put.value().form() == ValueForm.RAW) {
             append(json, "contentType", put.value().contentType());
@@ -93,9 +104,10 @@ public final class BatchRequests {
         return json.append('}').toString();
     }
 
-    private static String json(BatchItem item) {
-        StringBuilder json = new StringBuilder("{\"op\":").append(Json.quoted(item.op()));
-        append(json, "key", item.key());
+    private static String json(BatchItem item, String database) {
+        StringBuilder json =
+                new StringBuilder("{\"op\":").append(Json.quoted(item.op())).append(database);
+        appendKey(json, item.key());
         if (item instanceof BatchItem.Write write) {
             appendArguments(json, write.command());
             append(json, write.command().condition());
@@ -130,6 +142,14 @@ public final class BatchRequests {
         } else {
             append(json, "value", value.bytes());
             append(json, "contentType", KeyRequests.normalizedContentType(value.contentType()));
+        }
+    }
+
+    private static void appendKey(StringBuilder json, Bytes key) {
+        if (key.length() > MAX_TEXT_KEY_BYTES) {
+            append(json, "keyBase64", Base64.getEncoder().encodeToString(key.toArray()));
+        } else {
+            append(json, "key", key);
         }
     }
 

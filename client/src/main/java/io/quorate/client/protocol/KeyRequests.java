@@ -47,11 +47,28 @@ public final class KeyRequests {
         String minimum = options.minRevision()
                 .map(revision -> "&minRevision=" + revision)
                 .orElse("");
+        return naming(
+                key,
+                new WireRequest(
+                        "GET",
+                        KV + UriEncoding.encode(key) + consistency + staleness + minimum,
+                        Map.of(Header.ACCEPT, Value.OCTET_STREAM),
+                        Optional.empty()));
+    }
+
+    /** A worker takes an empty key in a target for a mistake, unless a parameter confirms it. */
+    private static WireRequest naming(Bytes key, WireRequest request) {
+        return key.isEmpty() ? request.withParameter("emptyKey", "true") : request;
+    }
+
+    public static WireRequest openSession(Bytes key) {
+        return naming(
+                key, new WireRequest("POST", "/sessions?key=" + UriEncoding.encode(key), Map.of(), Optional.empty()));
+    }
+
+    public static WireRequest putFunctions(Bytes payload, Revision expected) {
         return new WireRequest(
-                "GET",
-                KV + UriEncoding.encode(key) + consistency + staleness + minimum,
-                Map.of(Header.ACCEPT, Value.OCTET_STREAM),
-                Optional.empty());
+                "PUT", "/functions", conditionHeaders(Condition.hasRevision(expected)), Optional.of(payload));
     }
 
     /** Encodes the request for a page of at most {@code keys} keys. */
@@ -63,7 +80,7 @@ public final class KeyRequests {
     /** Without the header, a worker of release 0.6.0 would omit the TTLs of fields, and a copy would lose them. */
     public static WireRequest elements(Bytes key, Optional<String> cursor, int limit) {
         String target = "/collections/" + UriEncoding.encode(key) + "?limit=" + limit + cursor(cursor);
-        return new WireRequest("GET", target, Map.of("Prefer", "field-ttls"), Optional.empty());
+        return naming(key, new WireRequest("GET", target, Map.of("Prefer", "field-ttls"), Optional.empty()));
     }
 
     public static WireRequest deletePrefix(Bytes prefix, Optional<String> cursor) {
@@ -97,6 +114,10 @@ public final class KeyRequests {
      * @throws IllegalArgumentException for a command that the HTTP API cannot express
      */
     public static WireRequest write(Command command) {
+        return naming(command.key(), encode(command));
+    }
+
+    private static WireRequest encode(Command command) {
         String path = KV + UriEncoding.encode(command.key());
         Map<String, String> headers = conditionHeaders(command.condition());
         if (command instanceof Command.Put put) {
@@ -130,7 +151,9 @@ public final class KeyRequests {
                 ? "?expiresMillis=" + until.unixMillis()
                 : "?ttl=" + ttl(lifetime);
         Bytes body = Bytes.utf8("{\"elements\":" + ElementJson.write(elements) + "}");
-        return new WireRequest("PUT", "/collections/" + UriEncoding.encode(key) + expiry, headers, Optional.of(body));
+        return naming(
+                key,
+                new WireRequest("PUT", "/collections/" + UriEncoding.encode(key) + expiry, headers, Optional.of(body)));
     }
 
     private static Map<String, String> conditionHeaders(Condition condition) {

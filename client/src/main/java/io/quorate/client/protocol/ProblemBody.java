@@ -16,6 +16,11 @@ import java.util.Optional;
 public record ProblemBody(Refusal refusal, String outcome) {
     public static final String NOT_APPLIED = "not_applied";
     public static final Refusal MALFORMED = new Refusal(Problem.INTERNAL.type(), true, "The response is malformed.");
+    public static final Refusal OUTDATED = Refusal.of(
+            Problem.BAD_REQUEST,
+            "A worker runs a release before 0.7.0, which cannot select a database or take a long key. Nothing was changed."
+                    + " Upgrade the workers.");
+
     static final String UNKNOWN = "unknown";
     private static final String TYPE_PREFIX = "urn:quorate:problem:";
 
@@ -24,12 +29,29 @@ public record ProblemBody(Refusal refusal, String outcome) {
      * proxy: a status below 500 counts as a rejection, and any other as an unknown outcome.
      */
     public static ProblemBody of(WireReply.Response response) {
-        return JsonReader.read(response.body()).flatMap(ProblemBody::of).orElseGet(() -> {
-            String detail = "The response has HTTP status " + response.status() + " and does not come from Quorate.";
-            return response.status() < 500
-                    ? new ProblemBody(Refusal.of(Problem.BAD_REQUEST, detail), NOT_APPLIED)
-                    : new ProblemBody(new Refusal(Problem.INTERNAL.type(), true, detail), UNKNOWN);
-        });
+        return JsonReader.read(response.body())
+                .flatMap(ProblemBody::of)
+                .map(ProblemBody::explained)
+                .orElseGet(() -> {
+                    String detail =
+                            "The response has HTTP status " + response.status() + " and does not come from Quorate.";
+                    return response.status() < 500
+                            ? new ProblemBody(Refusal.of(Problem.BAD_REQUEST, detail), NOT_APPLIED)
+                            : new ProblemBody(new Refusal(Problem.INTERNAL.type(), true, detail), UNKNOWN);
+                });
+    }
+
+    /** Release 0.6.0 rejects the parameters and the paths that it does not know, before it does anything. */
+    private ProblemBody explained() {
+        boolean isOutdated = refusal.detail().startsWith("Unknown parameter 'db'")
+                || (refusal.is(Problem.NO_SUCH_PATH) && refusal.detail().contains("/batch"));
+        return isOutdated ? new ProblemBody(OUTDATED, outcome) : this;
+    }
+
+    public static boolean isFromOutdatedWorker(WireReply reply) {
+        return reply instanceof WireReply.Response response
+                && (response.status() == 400 || response.status() == 404)
+                && of(response).refusal().equals(OUTDATED);
     }
 
     /** Returns the problem, or empty if the object is not a Quorate problem. */

@@ -3,6 +3,7 @@ package io.quorate.client.protocol;
 import static io.quorate.client.json.RequiredMembers.require;
 import static io.quorate.client.json.RequiredMembers.required;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Consistency;
 import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
@@ -14,6 +15,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
+import io.quorate.client.AllDatabases;
 import io.quorate.client.CountResult;
 import io.quorate.client.ElementsResult;
 import io.quorate.client.ListedKey;
@@ -28,8 +30,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -127,14 +132,49 @@ public final class ReadReplies {
      *     endless loop
      */
     public static Optional<PageResult> page(WireReply.Response response, Optional<String> start) {
+        return page(response, start, ReadReplies::listedKey, PageResult.Page::new);
+    }
+
+    /** The same for a listing of all databases. */
+    public static Optional<AllDatabases.Page> pageOfAll(WireReply.Response response, Optional<String> start) {
+        return page(
+                response,
+                start,
+                item -> new AllDatabases.Item<>(database(item), listedKey(item)),
+                AllDatabases.Page::new);
+    }
+
+    private static <I, P> Optional<P> page(
+            WireReply.Response response,
+            Optional<String> start,
+            Function<Json, I> item,
+            BiFunction<List<I>, Optional<String>, P> page) {
         return parse(response, members -> {
             Json body = members.json();
             require(body.member("items").orElse(null) instanceof Json.ArrayValue);
-            List<ListedKey> items =
-                    body.elements("items").stream().map(ReadReplies::listedKey).toList();
+            List<I> items = body.elements("items").stream().map(item).toList();
             Optional<String> cursor = cursor(members);
             require(!items.isEmpty() || cursor.isEmpty() || !cursor.equals(start));
-            return new PageResult.Page(items, cursor);
+            return page.apply(items, cursor);
+        });
+    }
+
+    private static int database(Json item) {
+        return (int) new RequiredMembers(item).number("db");
+    }
+
+    public static Optional<Integer> shardedDatabase(WireReply.Response response) {
+        return parse(response, members -> (int) members.number("shardedDatabase"));
+    }
+
+    public static Optional<Map<Integer, Bytes>> indexDefinitions(WireReply.Response response) {
+        return parse(response, members -> {
+            require(members.json().member("databases").isPresent());
+            Map<Integer, Bytes> catalogs = new TreeMap<>();
+            for (Json each : members.json().elements("databases")) {
+                catalogs.put(database(each), required(new RequiredMembers(each).bytes("catalog")));
+            }
+            return catalogs;
         });
     }
 

@@ -20,8 +20,10 @@ public final class WatchLineReader {
 
     private static WatchLine line(RequiredMembers members) {
         return switch (members.text("event")) {
-            case "put", "delete", "expire" -> new WatchLine.Event(change(members));
-            case "heartbeat" -> new WatchLine.Event(new WatchEvent.Progress(members.text("position")));
+            case "put", "delete", "expire" ->
+                new WatchLine.Event(
+                        change(members), (int) members.json().number("db").orElse(-1));
+            case "heartbeat" -> new WatchLine.Event(new WatchEvent.Progress(members.text("position")), -1);
             case "problem" ->
                 new WatchLine.Problem(ProblemBody.of(members.json())
                         .map(ProblemBody::refusal)

@@ -38,6 +38,11 @@ public final class Transactions {
         this.settings = settings;
     }
 
+    /** Returns the same for the keys of another database. */
+    public Transactions with(CallRunner other) {
+        return new Transactions(other, timing, settings);
+    }
+
     /** Runs the function until an attempt has no conflict, or the client's deadline or limit of attempts is reached. */
     public <T extends @Nullable Object> TransactionResult<T> run(Function<Transaction, T> function) {
         runner.requireOpen();

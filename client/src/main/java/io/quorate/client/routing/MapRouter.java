@@ -1,6 +1,7 @@
 package io.quorate.client.routing;
 
 import io.quorate.api.Bytes;
+import io.quorate.client.http.WireRequest;
 import io.quorate.client.routing.MapSource.Fetched;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
@@ -40,29 +41,59 @@ public final class MapRouter implements Router {
         this.background = background;
     }
 
+    private record InDatabase(MapRouter shared, int database) implements Router {
+        @Override
+        public Candidates candidates(Bytes key, Deadline deadline) throws InterruptedException {
+            return shared.candidates(database, key, deadline);
+        }
+
+        @Override
+        public OptionalInt partition(Bytes key, Deadline deadline) throws InterruptedException {
+            return shared.partition(database, key, deadline);
+        }
+
+        @Override
+        public void invalidate() {
+            shared.invalidate();
+        }
+    }
+
+    @Override
+    public Router in(int database) {
+        return new InDatabase(this, database);
+    }
+
     @Override
     public Candidates candidates(Bytes key, Deadline deadline) throws InterruptedException {
+        return candidates(WireRequest.DEFAULT_DATABASE, key, deadline);
+    }
+
+    private Candidates candidates(int database, Bytes key, Deadline deadline) throws InterruptedException {
         RouteTable table = known;
         if (table == null) {
-            return first(key, deadline);
+            return first(database, key, deadline);
         }
         if (timing.nanoTime() - fetchedNanos > MAX_AGE_NANOS) {
             invalidate();
         }
-        return table.candidates(key);
+        return table.candidates(database, key);
     }
 
     @Override
     public OptionalInt partition(Bytes key, Deadline deadline) throws InterruptedException {
+        return partition(WireRequest.DEFAULT_DATABASE, key, deadline);
+    }
+
+    private OptionalInt partition(int database, Bytes key, Deadline deadline) throws InterruptedException {
         if (known == null) {
-            first(key, deadline);
+            first(database, key, deadline);
         }
         RouteTable table = known;
-        return table == null ? OptionalInt.empty() : table.partition(key);
+        return table == null ? OptionalInt.empty() : table.partition(database, key);
     }
 
     /** Fetches the first map. A thread that waited while another thread's fetch failed does not repeat it. */
-    private Candidates first(Bytes key, Deadline deadline) throws InterruptedException {
+    private Candidates first(int database, Bytes key, Deadline deadline) throws InterruptedException {
         Failure before = lastFailure;
         if (!first.tryLock(deadline.remainingMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
             return new Candidates.None("The partition map did not arrive in time.", true);
@@ -77,7 +108,7 @@ public final class MapRouter implements Router {
         RouteTable table = known;
         return table == null
                 ? new Candidates.None(NO_MAP + " (" + lastFailure.detail() + ").", lastFailure.mayRecover())
-                : table.candidates(key);
+                : table.candidates(database, key);
     }
 
     @Override

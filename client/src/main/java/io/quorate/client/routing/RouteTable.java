@@ -20,6 +20,7 @@ import java.util.Set;
  * @param partitioner empty if this release does not know it; the workers then forward the requests
  * @param routes the worker IDs of each partition's leader and members; absent without a configuration
  * @param workers by ID, in the order in which they are tried
+ * @param databasePartitions by the database's number, and -1 for the sharded one; empty if the node did not tell
  */
 record RouteTable(
         String cluster,
@@ -27,24 +28,35 @@ record RouteTable(
         int partitions,
         Optional<Partitioner> partitioner,
         Map<Integer, List<String>> routes,
-        Map<String, KnownWorker> workers) {
+        Map<String, KnownWorker> workers,
+        List<Integer> databasePartitions) {
 
-    /** Whether this map is newer than the other, or belongs to a different cluster. */
+    /** Whether this map is newer than the other, or belongs to a different cluster. The version does not cover the databases. */
     boolean replaces(RouteTable other) {
-        return !cluster.equals(other.cluster) || version > other.version;
+        return !cluster.equals(other.cluster)
+                || version > other.version
+                || (version == other.version
+                        && !databasePartitions.isEmpty()
+                        && !databasePartitions.equals(other.databasePartitions));
     }
 
     /** Returns the partition of a key, or empty if it cannot be computed. */
-    OptionalInt partition(Bytes key) {
+    OptionalInt partition(int database, Bytes key) {
+        if (database >= databasePartitions.size()) {
+            return OptionalInt.empty();
+        }
+        if (database >= 0 && databasePartitions.get(database) >= 0) {
+            return OptionalInt.of(databasePartitions.get(database));
+        }
         return partitions > 0 && partitioner.isPresent()
                 ? OptionalInt.of(new Partitioning(partitions, partitioner.get()).of(key))
                 : OptionalInt.empty();
     }
 
     /** Returns the workers for a key, best first: its leader, its other replicas, and then all others. */
-    Candidates.Known candidates(Bytes key) {
+    Candidates.Known candidates(int database, Bytes key) {
         Set<KnownWorker> best = new LinkedHashSet<>();
-        routes.getOrDefault(partition(key).orElse(-1), List.of()).stream()
+        routes.getOrDefault(partition(database, key).orElse(-1), List.of()).stream()
                 .filter(workers::containsKey)
                 .forEach(id -> best.add(workers.get(id)));
         int replicas = best.size();

@@ -33,7 +33,10 @@ final class RouteTableReader {
                     (int) partitions,
                     Partitioner.parse(map.text("partitioner").orElse("sha256")),
                     routes(map, partitions),
-                    workers(map));
+                    workers(map),
+                    map.elements("databasePartitions").stream()
+                            .map(each -> (int) each.asLong().orElse(-1))
+                            .toList());
         });
     }
 

@@ -55,6 +55,11 @@ public interface Router {
     /** Returns the partition of a key, or empty without a map. Blocks like {@link #candidates}. */
     OptionalInt partition(Bytes key, Deadline deadline) throws InterruptedException;
 
+    /** Returns a router for the keys of another database, which shares the map. */
+    default Router in(int database) {
+        return this;
+    }
+
     /** Reports that the routes may be stale. Does not block. */
     void invalidate();
 }

@@ -43,7 +43,7 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
     /** The size limit of a line, as a multiple of the limit for one read. JSON escaping can expand a byte to six. */
     static final int LINE_FACTOR = 8;
 
-    record Context(Router router, StreamTransport transport, ClientSettings settings) {}
+    record Context(Router router, StreamTransport transport, ClientSettings settings, int database) {}
 
     private final Context context;
     private final CallTiming timing;
@@ -57,6 +57,7 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
     private boolean reached;
     private int failures;
     private int linesOfConnection;
+    private int database;
     private Refusal last = Refusal.unreached("The deadline expired before a worker could be contacted.");
     private volatile @Nullable LineStream lines;
 
@@ -94,6 +95,11 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
         return event;
     }
 
+    /** In a watch of all databases, that of the change that was taken last; otherwise -1. */
+    public int database() {
+        return database;
+    }
+
     @Override
     public boolean isExhausted() {
         return timing.isClosed();
@@ -114,13 +120,15 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
     }
 
     private void connect(List<KnownWorker> workers, long timeoutMillis) throws InterruptedException {
-        OpenResult result = open(rotation.next(workers), timeoutMillis);
+        KnownWorker worker = rotation.next(workers);
+        OpenResult result = open(worker, timeoutMillis);
         if (result instanceof OpenResult.Lines opened) {
             attach(opened.lines());
         } else if (result instanceof OpenResult.Failed failure) {
-            boolean reachable = !(failure.reply() instanceof WireReply.NotSent);
+            WireReply reply = rotation.judged(failure.reply(), worker, workers);
+            boolean reachable = !(reply instanceof WireReply.NotSent);
             if (reachable || rotation.isRoundComplete(workers)) {
-                failed(failure.reply(), reached || reachable);
+                failed(reply, reached || reachable);
             } else {
                 context.router().invalidate();
             }
@@ -143,7 +151,8 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
         return context.transport()
                 .open(
                         worker.address(),
-                        KeyRequests.watch(options.prefix(), position, options.values()),
+                        KeyRequests.watch(options.prefix(), position, options.values())
+                                .inDatabase(context.database()),
                         timeoutMillis,
                         maxBytes,
                         (int) Math.min(Integer.MAX_VALUE, (long) maxBytes * LINE_FACTOR));
@@ -180,6 +189,7 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
     private Optional<WatchEvent> handle(WatchLine line) throws InterruptedException {
         if (line instanceof WatchLine.Event event) {
             advancePosition(event.event());
+            database = event.database();
             return Optional.of(event.event());
         }
         if (line instanceof WatchLine.Problem problem) {

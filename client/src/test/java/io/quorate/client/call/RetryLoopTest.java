@@ -270,7 +270,8 @@ class RetryLoopTest {
     void anOversizedPageShrinksWithoutBackoff() {
         script.add(new WireReply.TooLarge(8_000));
 
-        PageResult result = run(new RetryablePage(ListOptions.of(KEY).pageSize(10_000)));
+        PageResult result = run((Retryable<PageResult>)
+                ClientCalls.page(ListOptions.of(KEY).pageSize(10_000)).call());
 
         assertThat(result).isInstanceOf(PageResult.NotServed.class);
         assertThat(sent)

@@ -1,5 +1,6 @@
 package io.quorate.client.routing;
 
+import static io.quorate.client.http.WireRequest.DEFAULT_DATABASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -35,17 +36,17 @@ class RouteTableReaderTest {
     void theLeaderComesFirstThenTheOtherReplicasThenAllOthers() {
         RouteTable table = read(MAP).orElseThrow();
 
-        assertThat(table.candidates(keyOf(0)).workers())
+        assertThat(table.candidates(DEFAULT_DATABASE, keyOf(0)).workers())
                 .extracting(worker -> worker.address().toString())
                 .containsExactly("http://h2:1", "http://h1:1", "http://h3:1");
-        assertThat(table.candidates(keyOf(1)).workers())
+        assertThat(table.candidates(DEFAULT_DATABASE, keyOf(1)).workers())
                 .extracting(worker -> worker.id().orElseThrow())
                 .containsExactly("w3", "w1", "w2");
     }
 
     @Test
     void theReplicasOfAKeyAreRotated() {
-        Router.Candidates.Known known = read(MAP).orElseThrow().candidates(keyOf(0));
+        Router.Candidates.Known known = read(MAP).orElseThrow().candidates(DEFAULT_DATABASE, keyOf(0));
 
         assertThat(known.replicas()).isEqualTo(2);
         assertThat(IntStream.of(0, 1, 2, -1).mapToObj(turn -> known.rotated(turn, "")))
@@ -64,9 +65,10 @@ class RouteTableReaderTest {
         String map = MAP.replace("\"partitions\":2", "\"partitions\":16384,\"partitioner\":\"crc16\"");
         RouteTable unknown = read(map.replace("crc16", "future")).orElseThrow();
 
-        assertThat(read(map).orElseThrow().partition(Bytes.utf8("foo"))).hasValue(12_182);
-        assertThat(unknown.partition(KEY)).isEmpty();
-        assertThat(unknown.candidates(KEY).workers()).hasSize(3);
+        assertThat(read(map).orElseThrow().partition(DEFAULT_DATABASE, Bytes.utf8("foo")))
+                .hasValue(12_182);
+        assertThat(unknown.partition(DEFAULT_DATABASE, KEY)).isEmpty();
+        assertThat(unknown.candidates(DEFAULT_DATABASE, KEY).workers()).hasSize(3);
     }
 
     private static Bytes keyOf(int partition) {
@@ -80,11 +82,25 @@ class RouteTableReaderTest {
     }
 
     @Test
+    void aDatabaseIsRoutedToItsPartitionUnlessItIsSharded() {
+        RouteTable without = read(MAP).orElseThrow();
+        RouteTable table = read(MAP.replace("\"news\":[]", "\"databasePartitions\":[1,-1]"))
+                .orElseThrow();
+
+        assertThat(table.partition(0, keyOf(0))).hasValue(1);
+        assertThat(table.partition(1, keyOf(0))).hasValue(0);
+        assertThat(without.partition(0, keyOf(0))).isEmpty();
+        assertThat(table.replaces(without)).isTrue();
+        assertThat(without.replaces(table)).isFalse();
+    }
+
+    @Test
     void aClusterWithoutPartitionsIsStillRouted() {
         String none = "{\"version\":1,\"cluster\":null,\"partitions\":0,\"routes\":{},"
                 + "\"workers\":{\"w1\":{\"http\":\"http://h1:1\"}}}";
 
-        assertThat(read(none).orElseThrow().candidates(KEY).workers()).hasSize(1);
+        assertThat(read(none).orElseThrow().candidates(DEFAULT_DATABASE, KEY).workers())
+                .hasSize(1);
     }
 
     @Test

@@ -121,7 +121,7 @@ class ResumingWatchTest {
             return open(address, request);
         };
         return new ResumingWatch(
-                new ResumingWatch.Context(new ThreeWorkers(), transport, settings),
+                new ResumingWatch.Context(new ThreeWorkers(), transport, settings, WireRequest.DEFAULT_DATABASE),
                 timing,
                 options,
                 PREFIX,
