@@ -138,11 +138,39 @@ class AccessCommandsTest {
     }
 
     @Test
+    void theDatabaseOptionAppliesToEachPrefix() {
+        response = ACCESS.replace("{\"security\"", "{\"shardedDatabase\":16,\"security\"");
+
+        assertThat(run("role", "set", "app", "read:", "write:app:", "read-db:2", "monitor", "--db", "0"))
+                .isZero();
+        assertThat(requests)
+                .containsExactly(
+                        "PUT /admin/roles/app {\"grants\":[\"read-db:0:\",\"write-db:0:app:\",\"read-db:2\",\"monitor\"]}");
+        assertThat(run("role", "set", "app", "write:")).isZero();
+        assertThat(command.errors.toString()).isEmpty();
+
+        assertThat(run("role", "set", "app", "write:app:")).isZero();
+        assertThat(command.errors.toString()).contains("keys of database 16", "add --db 0");
+        assertThat(run("role", "set", "app", "write:", "--db", "256")).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    void topShowsTheDatabaseOfEachKey() {
+        response = """
+            {"keys":[{"db":3,"key":"user:42","partition":7,"perSecond":9}],"partitions":[{"partition":7,"perSecond":9}],
+             "slowest":[],"unreported":[]}""";
+
+        assertThat(run("top", "--db", "3")).isZero();
+        assertThat(requests).containsExactly("GET /admin/activity?db=3");
+        assertThat(command.printed.toString()).containsPattern("DB +KEY").containsPattern("3 +user:42");
+    }
+
+    @Test
     void anInvalidGrantIsExplainedInCommandLineSyntax() {
         assertThat(run("role", "set", "x", "rw:app/")).isEqualTo(ExitCode.USAGE);
 
         assertThat(command.errors.toString())
-                .contains("Invalid grant 'rw:app/'", "quorate role set x write:app/")
+                .contains("Invalid grant 'rw:app/'", "quorate role set x write:app: monitor --db 0")
                 .doesNotContain("{");
         assertThat(requests).isEmpty();
     }
@@ -169,11 +197,13 @@ class AccessCommandsTest {
     void aCredentialsFileAuthenticates() throws IOException {
         Path file = Files.writeString(directory.resolve("credentials"), "token=t0ken");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        response = "{\"user\":\"alice\",\"roles\":[\"app\"],\"grants\":[],\"security\":\"required\"}";
+        response = "{\"user\":\"alice\",\"roles\":[\"app\"],\"grants\":[\"read-db:0\"],\"security\":\"required\"}";
 
         assertThat(run("whoami", "--credentials", file.toString())).isZero();
         assertThat(requests).containsExactly("GET /admin/whoami", "Bearer t0ken");
-        assertThat(command.printed.toString()).startsWith("alice, with the roles app");
+        assertThat(command.printed.toString())
+                .startsWith("alice, with the roles app")
+                .contains("grants: read-db:0");
     }
 
     private static String problem(String type) {

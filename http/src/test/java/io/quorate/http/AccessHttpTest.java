@@ -17,6 +17,9 @@ import io.quorate.core.activity.HotKeys;
 import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.WorkerService;
@@ -138,20 +141,25 @@ class AccessHttpTest {
     @Test
     void theActivityShowsOnlyKeysThatTheUserMayRead() throws IOException {
         access.update(RULES);
-        Bytes key = Bytes.utf8("secret-key");
+        Bytes key = new Database(3).stored(Bytes.utf8("secret-key"));
+        Bytes internal = InternalRecord.LEASES.in(new Database(3));
         var slow = new SlowRequests.Request(
                 new Now(0, 0), "read", Optional.of(key), 1, 0, new SlowRequests.Timing(0, 0, 7_000, "w1"));
         workerService.map = new ClusterMap(3, Optional.empty(), 1, 3, 2, Map.of(), Map.of());
-        workerService.activity =
-                new WorkerService.Activity(new HotKeys.Rates(Map.of(key, 9.0), Map.of(0, 9.0)), List.of(slow));
+        workerService.activity = new WorkerService.Activity(
+                new HotKeys.Rates(
+                        Map.of(new HotKeys.HotKey(key, 0), 9.0, new HotKeys.HotKey(internal, 0), 8.0), Map.of(0, 9.0)),
+                List.of(slow));
 
         assertThat(HttpFixture.send(worker, "GET", "/activity", basic("mo", "secret"))
                         .text())
-                .contains("\"keys\":[{\"key\":\"secret-key\"", "\"read\",\"key\":\"secret-key\"");
+                .contains(
+                        "\"keys\":[{\"db\":3,\"key\":\"secret-key\",\"partition\":0,\"perSecond\":9.0}]",
+                        "\"read\",\"db\":3,\"key\":\"secret-key\"");
         assertThat(HttpFixture.send(worker, "GET", "/activity", basic("ops", "secret"))
                         .text())
                 .contains("\"perSecond\":9.0", "\"leaderMicros\":7")
-                .doesNotContain("secret-key");
+                .doesNotContain("secret-key", "\"db\"");
     }
 
     /** Stores passwords in plaintext. */
@@ -326,6 +334,26 @@ class AccessHttpTest {
                         .text())
                 .isEqualTo("{\"user\":\"mo\",\"roles\":[\"reader\",\"monitor\"],\"grants\":[\"read:\",\"monitor\"],"
                         + "\"security\":\"required\"}");
+    }
+
+    @Test
+    void grantsHaveTheNumbersOfClients() throws IOException {
+        controllerService.rules = RULES;
+        controllerService.redisConfig = RedisConfig.NONE.withProfile(true, 0);
+        String grants = "[\"write-db:0:app:\",\"read-db:16\",\"read-functions\"]";
+
+        assertThat(HttpFixture.putJson(controller, "/admin/roles/reader", "{\"grants\":" + grants + "}")
+                        .text())
+                .contains("\"reader\":" + grants, "\"shardedDatabase\":16");
+        ReceivedResponse refused = HttpFixture.putJson(
+                controller, "/admin/roles/reader", "{\"grants\":[\"write:" + new Database(16).prefix() + "a\"]}");
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.text()).contains("use the grant 'write-db:0:a'");
+
+        access.update(controllerService.rules);
+        assertThat(HttpFixture.send(controller, "GET", "/admin/whoami", basic("ann", "secret"))
+                        .text())
+                .contains(grants);
     }
 
     @Test

@@ -83,6 +83,7 @@ final class FakeControllerService implements ControllerService {
     }
 
     AccessRules rules = AccessRules.NONE;
+    volatile RedisConfig redisConfig = RedisConfig.NONE;
 
     /** Reports the result of each change of the rules. */
     volatile Executor decisions = Runnable::run;
@@ -155,6 +156,6 @@ final class FakeControllerService implements ControllerService {
 
     @Override
     public RedisConfig redisConfig() {
-        return RedisConfig.NONE;
+        return redisConfig;
     }
 }

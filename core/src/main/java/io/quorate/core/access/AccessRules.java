@@ -1,6 +1,5 @@
 package io.quorate.core.access;
 
-import io.quorate.api.Limits;
 import io.quorate.core.access.Grant.Kind;
 import java.util.Collections;
 import java.util.Comparator;
@@ -260,7 +259,7 @@ public record AccessRules(
         }
         if (roles.values().stream().flatMap(List::stream).anyMatch(Grant::isTooLong)) {
             return Optional.of(
-                    "the key prefix of a grant exceeds the maximum key length of " + Limits.MAX_KEY_BYTES + " bytes");
+                    "a grant exceeds " + Grant.MAX_PREFIX_BYTES + " bytes: use a shorter prefix, or fewer rules");
         }
         if (chars() > MAX_CHARS) {
             return Optional.of("grants and role assignments exceed " + MAX_CHARS

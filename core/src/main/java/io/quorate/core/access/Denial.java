@@ -4,9 +4,29 @@ import io.quorate.api.Problem;
 
 /** The error for a request that fails authentication or authorization. */
 public record Denial(Problem problem, String detail) {
+    private static final int MAX_SUBJECT_CHARS = 200;
+
+    /** The end of a subject, which names the database. */
+    private static final int KEPT_END_CHARS = 24;
+
     /** A node denies all requests before it has received the access rules, and after its cached rules expire. */
     public static final Denial NO_RULES = new Denial(
             Problem.NOT_READY,
             "This node has no current access rules, because it reaches no active controller. If this persists,"
                     + " 'quorate status' shows which controllers are missing and what to do.");
+
+    /** Adds what was denied, so that a caller notices a request for the wrong database. */
+    public Denial of(String subject) {
+        String shown = abbreviate(subject, MAX_SUBJECT_CHARS).replaceAll("\\p{Cc}", "?");
+        return problem == Problem.FORBIDDEN ? new Denial(problem, detail + " Denied: " + shown + ".") : this;
+    }
+
+    /** Omits the middle of a long description of a request. */
+    public static String abbreviate(String subject, int maxChars) {
+        if (subject.codePointCount(0, subject.length()) <= maxChars) {
+            return subject;
+        }
+        return subject.substring(0, subject.offsetByCodePoints(0, maxChars - KEPT_END_CHARS)) + "…"
+                + subject.substring(subject.offsetByCodePoints(subject.length(), -KEPT_END_CHARS));
+    }
 }

@@ -1,18 +1,25 @@
 package io.quorate.core.access;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Limits;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.KeyPrefix;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * One permission of a role, written as {@code read:app/}, {@code write:app/}, {@code monitor}, {@code admin} or
- * {@code redis:+@read}.
+ * One permission of a role, as it is stored. {@link GrantSyntax} has the form that users write and see.
  *
- * @param prefix the key prefix of a read or write grant, empty for all keys; the {@link RedisRules} of a Redis grant;
- *     always empty for other kinds
+ * @param prefix the encoded {@link KeyPrefix} of a read or write grant; the {@link RedisRules} of a Redis grant; always empty
+ *     for other kinds
  */
 public record Grant(Kind kind, String prefix) {
+    public static final int MAX_PREFIX_BYTES = 4_096;
+
+    private static final Bytes FUNCTIONS = InternalRecord.FUNCTIONS.in(Database.SHARDED);
+
     public enum Kind {
         /** Reading, listing, counting and watching keys. */
         READ,
@@ -30,6 +37,15 @@ public record Grant(Kind kind, String prefix) {
         }
     }
 
+    /** @param keys with a prefix in UTF-8 */
+    public static Grant of(Kind kind, KeyPrefix keys) {
+        return new Grant(kind, keys.encode().asUtf8().orElseThrow());
+    }
+
+    public static Grant ofFunctions(Kind kind) {
+        return of(kind, KeyPrefix.of(Database.SHARDED, FUNCTIONS));
+    }
+
     /** Parses the format of {@link #text}. */
     public static Optional<Grant> parse(String text) {
         int colon = text.indexOf(':');
@@ -44,11 +60,44 @@ public record Grant(Kind kind, String prefix) {
         return Optional.empty();
     }
 
-    /** Whether the prefix is longer than any key. */
-    boolean isTooLong() {
-        return Bytes.utf8(prefix).length() > Limits.MAX_KEY_BYTES;
+    public boolean hasKeys() {
+        return kind == Kind.READ || kind == Kind.WRITE;
     }
 
+    /** Valid if it {@link #hasKeys}. */
+    public KeyPrefix keys() {
+        return KeyPrefix.decode(Bytes.utf8(prefix));
+    }
+
+    public boolean isForFunctions() {
+        return hasKeys() && keys().stored().equals(FUNCTIONS);
+    }
+
+    /** Returns grants with the same reach, each for one database, for the functions, or for everything. */
+    public Stream<Grant> parts() {
+        if (!hasKeys() || keys().stored().isEmpty()) {
+            return Stream.of(this);
+        }
+        KeyPrefix keys = keys();
+        Stream<Grant> others = keys.spansDatabases()
+                ? Database.UNSHARDED.stream()
+                        .map(KeyPrefix::of)
+                        .filter(keys::covers)
+                        .map(each -> of(kind, each))
+                : Stream.ofNullable(keys.covers(FUNCTIONS) ? ofFunctions(kind) : null);
+        return Stream.concat(Stream.of(of(kind, new KeyPrefix(keys.stored(), false))), others);
+    }
+
+    /** Replaces the numbers in the {@code db=} rules of a Redis grant. */
+    Grant renumbered(IntUnaryOperator mapping) {
+        return kind == Kind.REDIS ? new Grant(kind, PatternRules.renumbered(prefix, mapping)) : this;
+    }
+
+    public boolean isTooLong() {
+        return Bytes.utf8(prefix).length() > MAX_PREFIX_BYTES;
+    }
+
+    /** The stored form, such as {@code read:app/}, {@code monitor} or {@code redis:+@read}. */
     public String text() {
         String kindName = kind.name().toLowerCase(Locale.ROOT);
         return kind.hasPrefix() ? kindName + ':' + prefix : kindName;

@@ -1,22 +1,26 @@
 package io.quorate.core.access;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The glob patterns of {@link RedisRules}, from feature level 8: {@code ~*:cache}, {@code %R~a?}, {@code %W~log} and {@code
  * &*.news}. Rules with {@code alldbs} or {@code db=1,16} are a <em>selector</em>, which allows its commands only on its own
- * keys and channels. The numbers are the stored ones, and {@code alldbs} excludes the sharded database.
+ * keys and channels. The numbers are the codes of databases, and {@code alldbs} excludes the sharded database.
  */
 public final class PatternRules {
     private static final Pattern KEY = Pattern.compile("(|%R|%W)~(\\S*)");
     private static final Pattern DATABASES = Pattern.compile("db=(\\d{1,3}(,\\d{1,3}){0,255})?");
-    private static final int MAX_DATABASE = 255;
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     private final List<Bytes> readable = new ArrayList<>();
     private final List<Bytes> writable = new ArrayList<>();
@@ -40,22 +44,29 @@ public final class PatternRules {
             channels.add(Bytes.utf8(word.substring(1)));
         } else if (word.equals("alldbs")) {
             isSelector = true;
-            databases.set(1, MAX_DATABASE + 1);
+            databases.set(1, Database.COUNT);
         } else if (DATABASES.matcher(word).matches()) {
             isSelector = true;
-            Pattern.compile("\\d+")
-                    .matcher(word)
-                    .results()
-                    .forEach(each -> databases.set(Integer.parseInt(each.group())));
+            NUMBER.matcher(word).results().forEach(each -> databases.set(Integer.parseInt(each.group())));
         } else {
             return false;
         }
         return true;
     }
 
+    /** Replaces the number of each database in valid rules. */
+    static String renumbered(String rules, IntUnaryOperator mapping) {
+        return Stream.of(rules.split(" ", -1))
+                .map(word -> word.startsWith("db=")
+                        ? NUMBER.matcher(word)
+                                .replaceAll(each -> "" + mapping.applyAsInt(Integer.parseInt(each.group())))
+                        : word)
+                .collect(Collectors.joining(" "));
+    }
+
     /** Patterns for keys need databases. */
     boolean isValid() {
-        return isSelector || (readable.isEmpty() && writable.isEmpty());
+        return isSelector ? databases.length() <= Database.COUNT : readable.isEmpty() && writable.isEmpty();
     }
 
     boolean isEmpty() {

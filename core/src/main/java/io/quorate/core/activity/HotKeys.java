@@ -2,6 +2,7 @@ package io.quorate.core.activity;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.access.Grant;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
@@ -23,10 +24,18 @@ public final class HotKeys {
     private static final int MAX_KEYS_PER_COMMAND = 16;
     private static final int MAX_REPORTED = 64;
 
-    /** Commands per second, highest first. */
-    public record Rates(Map<Bytes, Double> keys, Map<Integer, Double> partitions) {}
+    /** What statistics keep of a stored key. They hold hundreds, and no grant has a longer prefix. */
+    private static final int MAX_KEPT_BYTES = Grant.MAX_PREFIX_BYTES;
 
-    private record Window(long startNanos, FrequentItems<Bytes> keys, FrequentItems<Integer> partitions) {
+    private static final Bytes ELLIPSIS = Bytes.utf8("…");
+
+    /** @param key the stored key of a client, {@link #shortened} */
+    public record HotKey(Bytes key, int partition) {}
+
+    /** Commands per second, highest first. */
+    public record Rates(Map<HotKey, Double> keys, Map<Integer, Double> partitions) {}
+
+    private record Window(long startNanos, FrequentItems<HotKey> keys, FrequentItems<Integer> partitions) {
         Window(long startNanos) {
             this(startNanos, new FrequentItems<>(), new FrequentItems<>());
         }
@@ -53,6 +62,21 @@ public final class HotKeys {
         this.current = new Window(nowNanos);
     }
 
+    /** Returns a stored key, or the start of a long one and an ellipsis. It does not divide a character of UTF-8. */
+    public static Bytes shortened(Bytes key) {
+        if (key.length() <= MAX_KEPT_BYTES) {
+            return key;
+        }
+        int end = MAX_KEPT_BYTES;
+        while (end > MAX_KEPT_BYTES - 3 && (key.at(end) & 0xc0) == 0x80) {
+            end--;
+        }
+        byte[] start = new byte[end + ELLIPSIS.length()];
+        key.slice(0, end).copyTo(start, 0);
+        ELLIPSIS.copyTo(start, end);
+        return Bytes.wrap(start);
+    }
+
     /** Starts a new window if it is time. Call about once a second. */
     public void tick(long nowNanos) {
         if (nowNanos - current.startNanos() >= WINDOW_NANOS) {
@@ -68,7 +92,7 @@ public final class HotKeys {
         int commands = map.partitions() == 0 ? 0 : RequestCommands.count(request);
         while (skipped < commands) {
             partitioning = partitioning == null ? map.partitioning() : partitioning;
-            sample(RequestCommands.keys(engine, request, skipped), request.partition(partitioning));
+            sample(RequestCommands.keys(engine, request, skipped), request.partition(partitioning), partitioning);
             if (++samples % SAMPLES_PER_STRIDE == 0) {
                 stride *= 2;
             }
@@ -78,12 +102,12 @@ public final class HotKeys {
         skipped -= commands;
     }
 
-    private void sample(List<Bytes> keys, int partition) {
+    private void sample(List<Bytes> keys, int partition, Partitioning partitions) {
         List<Bytes> distinct = keys.size() == 1
                 ? keys
                 : keys.stream().distinct().limit(MAX_KEYS_PER_COMMAND).toList();
         for (Bytes key : distinct) {
-            current.keys().add(key, stride);
+            current.keys().add(new HotKey(shortened(key), partitions.of(key)), stride);
         }
         current.partitions().add(partition, stride);
     }

@@ -36,7 +36,7 @@ public final class SlowRequests {
      * A finished request, without its values.
      *
      * @param operation that of its first command
-     * @param key the first key of that command
+     * @param key the first stored key of that command, {@linkplain HotKeys#shortened shortened}
      * @param commands the commands that were sent together
      */
     public record Request(
@@ -72,7 +72,8 @@ public final class SlowRequests {
             current.clear();
             windowEndNanos = now.monotonicNanos() + WINDOW_NANOS;
         }
-        Optional<Bytes> key = RequestCommands.keys(engine, request, 0).stream().findFirst();
+        Optional<Bytes> key =
+                RequestCommands.keys(engine, request, 0).stream().findFirst().map(HotKeys::shortened);
         current.add(new Request(now, RequestCommands.name(request), key, commands, partition, timing));
         if (current.size() > MAX_PER_WINDOW) {
             current.remove();

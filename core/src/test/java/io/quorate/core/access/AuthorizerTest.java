@@ -126,7 +126,7 @@ class AuthorizerTest {
     @Test
     void rulesMustFitIntoOneHeartbeatResponse() {
         assertThat(RULES.withRole("long", grants("read:" + "a".repeat(4_097))).problem())
-                .hasValueSatisfying(line -> assertThat(line).contains("maximum key length of 4096 bytes"));
+                .hasValueSatisfying(line -> assertThat(line).contains("exceeds 4096 bytes"));
         AccessRules many = RULES;
         for (int role = 0; role <= AccessRules.MAX_CHARS / 4_096; role++) {
             many = many.withRole("r" + role, grants("write:" + "a".repeat(4_096)));

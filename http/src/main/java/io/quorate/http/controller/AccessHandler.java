@@ -9,9 +9,11 @@ import io.quorate.core.access.AccessRules.Token;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Declarations;
 import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Passwords;
 import io.quorate.core.access.Security;
 import io.quorate.core.controller.state.DeclarationV1;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.NewToken;
 import io.quorate.core.wire.MalformedException;
@@ -44,7 +46,7 @@ final class AccessHandler {
     private static final JsonBody<RoleUpdate> ROLE = new JsonBody<>(
             RoleUpdate.class,
             JsonBody.LARGE,
-            "{\"grants\": [\"read:app/\", \"write:app/\", \"monitor\", \"admin\"]}, with any of these grants");
+            "{\"grants\": [\"write-db:0\", \"read-db:1:app/\", \"read:\", \"read-functions\", \"monitor\", \"admin\"]}, with grants of these forms");
     private static final JsonBody<CreateToken> TOKEN = new JsonBody<>(
             CreateToken.class,
             JsonBody.LARGE,
@@ -77,7 +79,8 @@ final class AccessHandler {
                         rules.tokens(),
                         token -> new Access.Token(
                                 token.user(),
-                                Instant.ofEpochMilli(token.endsMillis()).toString())));
+                                Instant.ofEpochMilli(token.endsMillis()).toString())),
+                Optional.of(service.redisConfig().numbering().sharded()));
         exchange.respond(access);
     }
 
@@ -88,9 +91,7 @@ final class AccessHandler {
     }
 
     private List<String> texts(List<Grant> grants) {
-        return grants.stream()
-                .map(grant -> DatabaseGrants.text(grant, service.redisConfig()))
-                .toList();
+        return GrantSyntax.texts(grants, service.redisConfig().numbering());
     }
 
     void whoAmI(Exchange exchange) {
@@ -102,8 +103,7 @@ final class AccessHandler {
                 ? AccessRules.ALL_GRANTS
                 : user.map(rules::grants).orElse(List.of());
         List<String> roles = user.map(User::roles).orElse(List.of());
-        exchange.respond(new AdminApi.Identity(
-                name, roles, grants.stream().map(Grant::text).toList(), AdminJson.name(rules.security())));
+        exchange.respond(new AdminApi.Identity(name, roles, texts(grants), AdminJson.name(rules.security())));
     }
 
     void putUser(Exchange exchange) {
@@ -187,13 +187,18 @@ final class AccessHandler {
         String name = name(exchange);
         ROLE.read(exchange, (update, json) -> {
             ROLE.require(update.grants().size() <= AccessRules.MAX_LIST_LENGTH);
-            List<Grant> grants = update.grants().stream()
-                    .map(text ->
-                            DatabaseGrants.parse(text, service.redisDatabase()).orElseThrow(ROLE::invalid))
-                    .toList();
+            List<Grant> grants = update.grants().stream().map(this::grant).toList();
             exchange.auditDetail(json);
             change(exchange, rules -> rules.withRole(name, grants));
         });
+    }
+
+    private Grant grant(String text) {
+        Numbering numbering = service.redisConfig().numbering();
+        return GrantSyntax.parse(text, numbering)
+                .orElseThrow(() -> GrantSyntax.misspelling(text, numbering)
+                        .map(ProblemException::badRequest)
+                        .orElseGet(ROLE::invalid));
     }
 
     /** The response is the only place where the token's secret ever appears. */

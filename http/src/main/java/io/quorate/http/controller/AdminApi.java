@@ -307,7 +307,11 @@ public final class AdminApi {
 
     /** {@code GET /admin/access}, and the response to a change of users or roles. It contains no secrets. */
     public record Access(
-            String security, Map<String, List<String>> roles, Map<String, User> users, Map<String, Token> tokens) {
+            String security,
+            Map<String, List<String>> roles,
+            Map<String, User> users,
+            Map<String, Token> tokens,
+            Optional<Integer> shardedDatabase) {
         /** {@code oldPassword} is present, and true, during a rotation. */
         @JsonInclude(NON_ABSENT)
         public record User(List<String> roles, boolean password, Optional<Boolean> oldPassword) {}

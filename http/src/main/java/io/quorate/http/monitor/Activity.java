@@ -6,7 +6,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.activity.SlowRequests;
+import io.quorate.core.key.Key;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.WorkerService;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,12 +17,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
  * The body of {@code /activity} on a worker and of {@code /admin/activity} on a controller. A key is in {@code key}, or
- * in {@code keyBase64} if it is not UTF-8. Each list starts with its highest item.
+ * in {@code keyBase64} if it is not UTF-8, and the number of its database in {@code db}. Each list starts with its highest item.
  *
  * @param unreported the workers whose clients are missing from it
  */
@@ -28,7 +32,8 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
     private static final long NANOS_PER_MICRO = 1_000;
 
     @JsonInclude(NON_ABSENT)
-    public record HotKey(Optional<String> key, Optional<String> keyBase64, int partition, double perSecond) {}
+    public record HotKey(
+            Optional<Integer> db, Optional<String> key, Optional<String> keyBase64, int partition, double perSecond) {}
 
     public record HotPartition(int partition, double perSecond) {}
 
@@ -37,6 +42,7 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
     public record Slow(
             long timeMillis,
             String operation,
+            Optional<Integer> db,
             Optional<String> key,
             Optional<String> keyBase64,
             int commands,
@@ -56,29 +62,35 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
         WorkerService.Activity activity = worker.activity();
         String gateway = worker.status().worker();
 
+        Numbering numbering = worker.numbering();
+        Function<Bytes, Optional<Key>> visible = stored -> Key.of(stored).filter(_ -> reader.canRead(stored));
+        List<HotKey> keys = new ArrayList<>();
+        activity.rates()
+                .keys()
+                .forEach((hot, rate) -> visible.apply(hot.key())
+                        .ifPresent(key -> keys.add(new HotKey(
+                                Optional.of(numbering.number(key.database())),
+                                key.name().asUtf8(),
+                                base64(key),
+                                hot.partition(),
+                                rate))));
         return new Activity(
-                activity.rates().keys().entrySet().stream()
-                        .filter(each -> reader.canRead(each.getKey()))
-                        .map(each -> new HotKey(
-                                each.getKey().asUtf8(),
-                                base64(each.getKey()),
-                                worker.map().partitioning().of(each.getKey()),
-                                each.getValue()))
-                        .toList(),
+                keys,
                 activity.rates().partitions().entrySet().stream()
                         .map(each -> new HotPartition(each.getKey(), each.getValue()))
                         .toList(),
                 activity.slowest().stream()
-                        .map(request -> slow(request, gateway, request.key().filter(reader::canRead)))
+                        .map(request -> slow(request, gateway, request.key().flatMap(visible), numbering))
                         .toList(),
                 List.of());
     }
 
-    private static Slow slow(SlowRequests.Request request, String gateway, Optional<Bytes> key) {
+    private static Slow slow(SlowRequests.Request request, String gateway, Optional<Key> key, Numbering numbering) {
         return new Slow(
                 request.endedAt().wallMillis(),
                 request.operation(),
-                key.flatMap(Bytes::asUtf8),
+                key.map(Key::database).map(numbering::number),
+                key.map(Key::name).flatMap(Bytes::asUtf8),
                 key.flatMap(Activity::base64),
                 request.commands(),
                 request.partition(),
@@ -89,10 +101,20 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
                 request.timing().leaderNanos() / NANOS_PER_MICRO);
     }
 
-    private static Optional<String> base64(Bytes key) {
-        return key.asUtf8().isPresent()
+    private static Optional<String> base64(Key key) {
+        return key.name().asUtf8().isPresent()
                 ? Optional.empty()
-                : Optional.of(Base64.getEncoder().encodeToString(key.toArray()));
+                : Optional.of(Base64.getEncoder().encodeToString(key.name().toArray()));
+    }
+
+    /** Returns only the keys and requests of one database, and all partitions. */
+    Activity in(int database) {
+        Optional<Integer> db = Optional.of(database);
+        return new Activity(
+                keys.stream().filter(hot -> hot.db().equals(db)).toList(),
+                partitions,
+                slowest.stream().filter(slow -> slow.db().equals(db)).toList(),
+                unreported);
     }
 
     /** Adds up the rates of several workers, and keeps the highest items. */
@@ -115,7 +137,7 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
     }
 
     private static HotKey withRate(HotKey hot, double perSecond) {
-        return new HotKey(hot.key(), hot.keyBase64(), hot.partition(), perSecond);
+        return new HotKey(hot.db(), hot.key(), hot.keyBase64(), hot.partition(), perSecond);
     }
 
     private static <T> List<T> highest(Stream<T> items, ToDoubleFunction<T> measure) {

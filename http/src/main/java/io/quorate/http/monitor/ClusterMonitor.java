@@ -10,6 +10,7 @@ import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.key.Database;
 import io.quorate.core.port.ControllerService;
 import io.quorate.http.exchange.Certificates;
 import io.quorate.http.exchange.Exchange;
@@ -160,14 +161,14 @@ public final class ClusterMonitor {
 
     /** The workers authenticate the user themselves, and omit the keys that the user may not read. */
     public void activity(Exchange exchange) {
-        exchange.query(List.of());
+        int database = exchange.query(List.of("db")).number("db", 0, Database.COUNT - 1, -1);
         Map<String, WorkerAddress> processes = new TreeMap<>(service.map().workers());
         processes.keySet().removeIf(worker -> !LoopId.of(worker).isFirst());
         askAll(
                 processes,
                 _ -> "/activity",
                 exchange.forwardingHeaders(),
-                result -> result.read(Activity.class),
+                result -> result.read(Activity.class).map(all -> database < 0 ? all : all.in(database)),
                 exchange.guarded(responses -> {
                     List<String> unreported = processes.keySet().stream()
                             .filter(worker -> !responses.containsKey(worker))

@@ -1,6 +1,7 @@
 package io.quorate.node.access;
 
 import io.quorate.core.access.Caller;
+import io.quorate.core.access.Denial;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -120,14 +121,14 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private static String line(Event event) {
-        String what = event.what();
+
         int max = event.isUnauthenticated() ? MAX_UNAUTHENTICATED_CHARS : MAX_CHARS;
         ObjectNode line = MAPPER.createObjectNode();
         line.put("time", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
         line.put("event", event.kind());
         line.put("user", event.caller().isAnonymous() ? null : event.caller().user());
         line.put("from", event.caller().source());
-        line.put("what", what.length() > max ? what.substring(0, max) + "…" : what);
+        line.put("what", Denial.abbreviate(event.what(), max));
         line.put("outcome", event.outcome());
         return line.toString();
     }

@@ -233,7 +233,7 @@ public final class Authenticator implements AccessService {
                                     + " a controller is reachable.");
         }
         isDenyingAll = !known && isSettled;
-        Denial rejection = known ? caller.denial() : Denial.NO_RULES;
+        Denial rejection = known ? caller.denial().of(what) : Denial.NO_RULES;
         audit("refused", caller, what, rejection.problem().type());
         return rejection;
     }

@@ -1,11 +1,11 @@
 package io.quorate.node.redisconf;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Limits;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Grant.Kind;
 import io.quorate.core.access.RedisRules;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.redis.command.AclCategories;
 import io.quorate.resp.command.CommandTable;
@@ -15,7 +15,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One set of commands with its keys, channels and databases: the main rules of an ACL user, or those in parentheses. */
@@ -36,16 +35,16 @@ final class Selector {
     private static final String PREFIX = "[^*?\\[\\\\]*\\*";
 
     private final Line line;
-    private final List<Integer> stored;
+    private final List<Database> byNumber;
     private final List<String> keys = new ArrayList<>();
     private final List<String> channels = new ArrayList<>();
     private final List<String> commands = new ArrayList<>();
     private Optional<List<Integer>> databases = Optional.empty();
 
-    /** @param stored the stored number of each database of the configuration */
-    Selector(Line line, boolean hasAllChannels, List<Integer> stored) {
+    /** @param byNumber the databases of the configuration */
+    Selector(Line line, boolean hasAllChannels, List<Database> byNumber) {
         this.line = line;
-        this.stored = stored;
+        this.byNumber = byNumber;
         channels.addAll(hasAllChannels ? List.of("&*") : List.of());
     }
 
@@ -65,7 +64,7 @@ final class Selector {
             when word.matches("db=\\d{1,9}(,\\d{1,9}){0,255}") ->
                 databases = Optional.of(Stream.of(word.substring("db=".length()).split(","))
                         .map(Integer::valueOf)
-                        .filter(number -> number < stored.size())
+                        .filter(number -> number < byNumber.size())
                         .toList());
             case String _ when word.matches("(%(r|w|rw|wr))?~\\S*") -> addKeys(rule.split("~", 2));
             case String _ when word.matches("&\\S*") -> channels.add(rule);
@@ -121,27 +120,27 @@ final class Selector {
         return keys.stream().allMatch(rule -> rule.matches("(%R)?~" + PREFIX));
     }
 
-    /** The sharded database has no prefix, and so no place in a rule that applies to the same keys in each database. */
-    private IntStream storedDatabases() {
+    /** The sharded database has the keys of other interfaces than Redis, so rules reach it only if they name it. */
+    private Stream<Database> reachedDatabases() {
         return databases
-                .map(numbers -> numbers.stream().map(stored::get))
-                .orElseGet(stored::stream)
-                .mapToInt(Integer::intValue)
-                .filter(number -> number != 0);
+                .map(numbers -> numbers.stream().map(byNumber::get))
+                .orElseGet(() -> byNumber.stream().filter(database -> !database.isSharded()));
     }
 
     /** Returns grants for the patterns that are prefixes, those of the first database first. */
     List<Grant> prefixGrants() {
         List<Grant> grants = new ArrayList<>();
-        for (int database : storedDatabases().toArray()) {
+        for (Database database : reachedDatabases().toList()) {
             for (String rule : keys.stream()
                     .filter(each -> each.matches("(%R)?~" + PREFIX))
                     .toList()) {
-                String prefix = rule.substring(rule.indexOf('~') + 1, rule.length() - 1);
+                Bytes prefix = Bytes.utf8(rule.substring(rule.indexOf('~') + 1, rule.length() - 1));
                 boolean isEverything = prefix.isEmpty() && databases.isEmpty();
-                grants.add(new Grant(
-                        rule.startsWith("%R") ? Kind.READ : Kind.WRITE,
-                        isEverything ? "" : Databases.prefix(database).asUtf8().orElseThrow() + prefix));
+                if (!database.isForeign(prefix)) {
+                    grants.add(Grant.of(
+                            rule.startsWith("%R") ? Kind.READ : Kind.WRITE,
+                            isEverything ? KeyPrefix.ALL : KeyPrefix.of(database, prefix)));
+                }
             }
         }
         return grants.stream().distinct().toList();
@@ -155,17 +154,17 @@ final class Selector {
             words.add(
                     databases.isEmpty()
                             ? "alldbs"
-                            : storedDatabases()
-                                    .mapToObj(Integer::toString)
+                            : reachedDatabases()
+                                    .map(database -> Integer.toString(database.code()))
                                     .collect(Collectors.joining(",", "db=", "")));
         }
         words.addAll(commandRules());
-        String text = String.join(" ", words);
-        if (Bytes.utf8(text).length() > Limits.MAX_KEY_BYTES) {
+        Grant grant = new Grant(Kind.REDIS, String.join(" ", words));
+        if (grant.isTooLong()) {
             throw line.error(
-                    "has more than " + Limits.MAX_KEY_BYTES + " bytes of rules. Use categories such as @read.");
+                    "has more than " + Grant.MAX_PREFIX_BYTES + " bytes of rules. Use categories such as @read.");
         }
-        return new Grant(Kind.REDIS, text);
+        return grant;
     }
 
     /** A selector with only some databases can neither select nor flush the others. */

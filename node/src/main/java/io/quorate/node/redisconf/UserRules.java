@@ -3,7 +3,7 @@ package io.quorate.node.redisconf;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Grant.Kind;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.key.Database;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.Secrets;
 import io.quorate.node.config.InvalidSettingsException;
@@ -21,7 +21,7 @@ import java.util.Set;
 final class UserRules {
     /** What all users of a configuration share. The roles are Valkey's, by name. */
     record Context(
-            boolean hasAllChannels, boolean hasCertificates, List<Integer> storedDatabases, Map<String, Line> roles) {}
+            boolean hasAllChannels, boolean hasCertificates, List<Database> databases, Map<String, Line> roles) {}
 
     private static final List<String> ADMIN_COMMANDS = List.of(
             "ACL DRYRUN",
@@ -115,7 +115,7 @@ final class UserRules {
     }
 
     private Selector addSelector() {
-        selectors.add(new Selector(line, context.hasAllChannels(), context.storedDatabases()));
+        selectors.add(new Selector(line, context.hasAllChannels(), context.databases()));
         return selectors.getLast();
     }
 
@@ -199,7 +199,7 @@ final class UserRules {
         }
         prefixes.stream().limit(MAX_PREFIXES + 1 - used.size()).forEach(grants::add);
         if (allowsAny(used, FUNCTION_COMMANDS) && !grants.contains(new Grant(Kind.WRITE, ""))) {
-            grants.add(new Grant(Kind.WRITE, ReservedKeys.FUNCTIONS.asUtf8().orElseThrow()));
+            grants.add(Grant.ofFunctions(Kind.WRITE));
         }
         if (allowsAny(used, MONITOR_COMMANDS)) {
             grants.add(new Grant(Kind.MONITOR, ""));

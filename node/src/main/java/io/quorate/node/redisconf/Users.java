@@ -5,7 +5,8 @@ import static io.quorate.core.access.AccessRules.DEFAULT_USER;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.RedisConfig;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.Secrets;
 import io.quorate.node.config.InvalidSettingsException;
@@ -76,14 +77,13 @@ final class Users {
         return line.name().equals(Directive.ROLE.text());
     }
 
-    /** Returns the stored number of each database. */
-    private static List<Integer> databases(RedisConf config, Settings settings) throws InvalidSettingsException {
-        int first = settings.givenNumber(Setting.REDIS_DATABASE)
-                .orElse(RedisConfig.NONE.withProfile(true, 0).database());
+    /** Returns the databases of the configuration, by number. */
+    private static List<Database> databases(RedisConf config, Settings settings) throws InvalidSettingsException {
+        Numbering numbering = new Numbering(settings.givenNumber(Setting.REDIS_DATABASE)
+                .orElse(RedisConfig.NONE.withProfile(true, 0).database()));
         return IntStream.range(0, config.number(Directive.DATABASES, REDIS_DATABASES, 1, Integer.MAX_VALUE))
-                .limit(Databases.COUNT)
-                .map(number -> RedisConfig.swapped(number, first))
-                .boxed()
+                .limit(Database.COUNT)
+                .mapToObj(numbering::database)
                 .toList();
     }
 

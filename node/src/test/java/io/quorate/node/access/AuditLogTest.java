@@ -45,6 +45,18 @@ class AuditLogTest {
     }
 
     @Test
+    void aLongSubjectKeepsItsDatabase() throws IOException {
+        Path file = directory.resolve("audit.log");
+        try (AuditLog log = new AuditLog(new AuditFile(file), AuditLog.Scope.ON)) {
+            log.log("refused", new Caller("ann", "", ""), "write 'a" + "😀".repeat(5_000) + "' in database 255", "");
+        }
+
+        assertThat(Files.readString(file))
+                .contains("write 'a😀", "😀…😀", "' in database 255")
+                .hasSizeLessThan(2_500);
+    }
+
+    @Test
     void scopeAllLogsEveryOperation() throws IOException {
         assertThat(linesAfter("asked", AuditLog.Scope.ALL)).hasSize(1_001);
     }

@@ -83,6 +83,17 @@ class AuthenticatorTest {
     }
 
     @Test
+    void aDenialTellsAKnownUserWhatWasDenied() {
+        authenticator.updateRules(RULES);
+
+        assertThat(authenticator
+                        .deny(Caller.delegated("bob", ""), "read 'a\n" + "b".repeat(999) + "' in database 16")
+                        .detail())
+                .matches("The roles of bob do not allow this. Denied: read 'a\\?b{1,200}…b+' in database 16.");
+        assertThat(authenticator.deny(Caller.ANONYMOUS, "GET /kv").detail()).doesNotContain("/kv");
+    }
+
+    @Test
     void allOfALongDeclaredPasswordCounts() {
         String password = "0123456789abcdef".repeat(8);
         authenticator.updateRules(declaring(AccessRules.NONE, DeclaredUser.withPassword(password)));

@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.Secrets;
 import io.quorate.node.config.InvalidSettingsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UsersTest {
     private static List<DeclaredUser> users(String lines) throws InvalidSettingsException {
         return Users.of(Configs.ofLines(lines), Configs.settings(""));
+    }
+
+    private static String text(List<Grant> grants) {
+        return String.join(", ", GrantSyntax.texts(grants, new Numbering(16)));
+    }
+
+    @Test
+    void rulesReachTheShardedDatabaseOnlyIfTheyNameIt() throws Exception {
+        assertThat(text(users("databases 18; user app on ~a* +get").getLast().grants()))
+                .contains("write-db:15:a, write-db:17:a")
+                .doesNotContain("write:");
+        assertThat(text(users("databases 18; user app on ~* db=16 +get")
+                        .getLast()
+                        .grants()))
+                .endsWith(", write-db:16");
+        assertThat(text(users("databases 18; user app on ~a db=0,16 +get")
+                        .getLast()
+                        .grants()))
+                .startsWith("redis:~a db=0,16 ");
+        assertThat(users("databases 18; user app on db=16 +get ~" + new Database(1).prefix() + "*")
+                        .getLast()
+                        .grants())
+                .noneMatch(Grant::hasKeys);
     }
 
     @ParameterizedTest
@@ -31,22 +56,22 @@ class UsersTest {
         ~* +@READ +ping -@json -@bloom      ; redis:-@all +@read +ping -@json, write:
         ~* +@all -@search                   ; redis:+@all -@search, write:, monitor, admin
         %R~* &news &chat.* +@pubsub         ; redis:&news &chat.* -@all +@pubsub, read:
-        ~app:* +get                         ; redis:-@all +get, write:{redis:16}app:, write:{redis:1}app:
-        %R~a* %W~a* +get                    ; redis:-@all +get, write:{redis:16}a, write:{redis:1}a
-        +client|list -debug +function|load  ; redis:-@all +client|list -debug +function|load, write:.quorate-functions, monitor
+        ~app:* +get                         ; redis:-@all +get, write-db:0:app:, write-db:1:app:
+        %R~a* %W~a* +get                    ; redis:-@all +get, write-db:0:a, write-db:1:a
+        +client|list -debug +function|load  ; redis:-@all +client|list -debug +function|load, write-functions, monitor
         ~* &* +@all resetkeys resetchannels -@all ; redis:-@all
         ~a? +@fast reset on +ping           ; redis:-@all +ping
         ~* -@all +@fast +bf.add +@ratelimit ; redis:-@all +@fast +bf.add, write:
-        ~exact %W~log* ~a* +get             ; redis:~exact %W~log* ~a* alldbs -@all +get, write:{redis:16}a, write:{redis:1}a
-        ~* db=1 +@read +select              ; redis:-@all +@read +select -flushall -flushdb -select +select|1, write:{redis:1}
+        ~exact %W~log* ~a* +get             ; redis:~exact %W~log* ~a* alldbs -@all +get, write-db:0:a, write-db:1:a
+        ~* db=1 +@read +select              ; redis:-@all +@read +select -flushall -flushdb -select +select|1, write-db:1
         ~* +@read (+set ~a*) ( +del ~b* )   ; redis:~* alldbs -@all +@read, redis:~a* alldbs -@all +set, redis:~b* alldbs -@all +del, read:
-        role=reader                         ; redis:-@all +@read, write:{redis:16}r, write:{redis:1}r
+        role=reader                         ; redis:-@all +@read, write-db:0:r, write-db:1:r
         ~* &* +@all off                     ; ''
         """)
     void rulesBecomeGrants(String rules, String expected) throws Exception {
-        assertThat(users("databases 2; role reader ~r* +@read; user app on >pw " + rules).getLast().grants().stream()
-                        .map(Grant::text)
-                        .collect(Collectors.joining(", ")))
+        assertThat(text(users("databases 2; role reader ~r* +@read; user app on >pw " + rules)
+                        .getLast()
+                        .grants()))
                 .isEqualTo(expected);
     }
 

@@ -7,6 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.ReadRequest;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
@@ -27,6 +28,10 @@ final class HotKeysTest {
     private static final ClusterMap MAP = new ClusterMap(1, Optional.empty(), PARTITIONS, 1, 1, Map.of(), Map.of());
     private static final Bytes HOT = Bytes.utf8("hot");
 
+    private static HotKeys.HotKey hot(Bytes key) {
+        return new HotKeys.HotKey(key, MAP.partitioning().of(key));
+    }
+
     private static ClientRequest read(Bytes key) {
         return new ClientRequest.Read(ReadRequest.linearizable(key));
     }
@@ -40,8 +45,8 @@ final class HotKeysTest {
         }
 
         HotKeys.Rates rates = hotKeys.rates(HotKeys.WINDOW_NANOS);
-        assertThat(rates.keys().keySet()).first().isEqualTo(HOT);
-        assertThat(rates.keys().get(HOT)).isCloseTo(2_000, withinPercentage(35));
+        assertThat(rates.keys().keySet()).first().isEqualTo(hot(HOT));
+        assertThat(rates.keys().get(hot(HOT))).isCloseTo(2_000, withinPercentage(35));
         assertThat(rates.keys().values().stream().skip(1)).allMatch(rate -> rate < 100);
         assertThat(rates.partitions().keySet()).first().isEqualTo(new Partitioning(PARTITIONS).of(HOT));
     }
@@ -55,7 +60,7 @@ final class HotKeysTest {
         hotKeys.tick(HotKeys.WINDOW_NANOS);
 
         assertThat(hotKeys.rates(HotKeys.WINDOW_NANOS))
-                .isEqualTo(new HotKeys.Rates(Map.of(Bytes.utf8("{redis:1}hot"), 5.0), Map.of(7, 5.0)));
+                .isEqualTo(new HotKeys.Rates(Map.of(hot(new Database(1).stored(HOT)), 5.0), Map.of(7, 5.0)));
 
         hotKeys.tick(2 * HotKeys.WINDOW_NANOS);
         assertThat(hotKeys.rates(2 * HotKeys.WINDOW_NANOS).keys()).isEmpty();

@@ -4,16 +4,18 @@ import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
 import io.quorate.cli.command.Table;
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.controller.AdminApi;
-import io.quorate.http.controller.DatabaseGrants;
 import io.quorate.platform.text.Urls;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate role}. */
@@ -53,26 +55,51 @@ public final class RoleCommands extends CommandGroup {
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "GRANT",
-                description = "read:PREFIX or write:PREFIX for the keys with that prefix, or all keys if it is empty;"
-                        + " read-db:N or write-db:N for a Redis database;"
+                description = "read:PREFIX or write:PREFIX for the keys with that prefix in the database of --db;"
+                        + " read-db:N[:PREFIX] or write-db:N[:PREFIX] for those of database N;"
+                        + " read-functions or write-functions for the libraries of functions;"
                         + " monitor for metrics and status; admin for settings and users;"
                         + " 'redis:RULES', such as 'redis:+@all -@dangerous', to allow only these Redis commands.")
         private List<String> grants = List.of();
+
+        @Option(
+                names = "--db",
+                paramLabel = "N",
+                description =
+                        "The database of the read: and write: grants. Redis clients start in 0. Without it, a prefix"
+                                + " covers keys of the sharded database and pub/sub channels, and the empty prefix covers everything.")
+        private @Nullable Integer database;
 
         @Override
         protected void run(AdminClient admin) throws RequestFailedException {
             require(
                     grants.size() <= AccessRules.MAX_LIST_LENGTH,
                     "A role can have at most " + AccessRules.MAX_LIST_LENGTH + " grants.");
+            require(
+                    database == null || Numbering.isValid(database),
+                    "--db must be from 0 to 255, not " + database + ".");
             for (String grant : grants) {
+                // Only the controller knows the right spelling.
                 require(
-                        Grant.parse(grant).isPresent() || DatabaseGrants.matches(grant),
-                        "Invalid grant '" + grant + "'. Use read:PREFIX, write:PREFIX (which includes read), monitor,"
-                                + " admin or redis:RULES. Example: quorate role set " + name + " write:app/ monitor");
+                        GrantSyntax.parse(grant, Numbering.DEFAULT).isPresent()
+                                || GrantSyntax.misspelling(grant, Numbering.DEFAULT)
+                                        .isPresent(),
+                        "Invalid grant '" + grant + "'. Use read:PREFIX, write:PREFIX (which includes read), read-db:N,"
+                                + " write-db:N, read-functions, write-functions, monitor, admin or redis:RULES."
+                                + " Example: quorate role set " + name + " write:app: monitor --db 0");
             }
-            AdminApi.Access access = admin.put("/admin/roles", name, new AdminApi.RoleUpdate(grants));
+            List<String> sent = grants.stream()
+                    .map(grant ->
+                            database == null ? grant : grant.replaceFirst("^(read|write):", "$1-db:" + database + ":"))
+                    .toList();
+            AdminApi.Access access = admin.put("/admin/roles", name, new AdminApi.RoleUpdate(sent));
             List<String> stored = Objects.requireNonNull(access.roles().get(name));
             out.print(name + " allows " + listed(stored), stored);
+            int sharded = access.shardedDatabase().orElse(0);
+            if (sharded != 0 && sent.stream().anyMatch(grant -> grant.matches("(?s)(read|write):.+"))) {
+                out.note("Without --db, a prefix covers channels and the keys of database " + sharded
+                        + ". Redis clients start in database 0; for their keys, add --db 0.");
+            }
         }
     }
 

@@ -7,12 +7,15 @@ import io.quorate.transfer.admin.RequestFailedException;
 import picocli.CommandLine.Command;
 
 /** {@code quorate whoami}. */
-@Command(name = "whoami", description = "Shows the authenticated user and the user's roles.")
+@Command(name = "whoami", description = "Shows the authenticated user, and the user's roles and grants.")
 public final class WhoAmICommand extends AdminCommand {
     @Override
     protected void run(AdminClient admin) throws RequestFailedException {
         AdminApi.Identity identity = admin.get("/admin/whoami", AdminApi.Identity.class);
         String roles = ", with the roles " + RoleCommands.listed(identity.roles());
-        out.print(identity.user().map(user -> user + roles).orElse("anonymous"), identity);
+        out.print(
+                identity.user().map(user -> user + roles).orElse("anonymous") + System.lineSeparator() + "grants: "
+                        + RoleCommands.listed(identity.grants()),
+                identity);
     }
 }

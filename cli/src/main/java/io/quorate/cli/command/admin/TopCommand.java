@@ -3,6 +3,7 @@ package io.quorate.cli.command.admin;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.monitor.Activity;
 import io.quorate.platform.text.Printable;
 import io.quorate.platform.threads.Pause;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -32,9 +34,16 @@ public final class TopCommand extends AdminCommand {
             description = "Prints once and exits. This is the default unless the output is a terminal.")
     private boolean once;
 
+    @Option(names = "--db", paramLabel = "N", description = "Shows only the keys and requests of this database.")
+    private @Nullable Integer database;
+
     @Override
     protected void run(AdminClient admin) throws RequestFailedException {
-        Activity activity = admin.get("/admin/activity", Activity.class);
+        if (database != null && !Numbering.isValid(database)) {
+            throw RequestFailedException.badRequest("--db must be from 0 to 255, not " + database + ".");
+        }
+        String path = "/admin/activity" + (database == null ? "" : "?db=" + database);
+        Activity activity = admin.get(path, Activity.class);
         if (once || out.isJson() || !Terminal.isStdout()) {
             out.print(text(activity), activity);
             return;
@@ -42,7 +51,7 @@ public final class TopCommand extends AdminCommand {
         out.line(Terminal.CLEAR + text(activity));
         while (Pause.millis(REFRESH_MILLIS) && !out.isClosed()) {
             try {
-                out.line(Terminal.CLEAR + text(admin.get("/admin/activity", Activity.class)));
+                out.line(Terminal.CLEAR + text(admin.get(path, Activity.class)));
             } catch (RequestFailedException failed) {
                 out.line(Terminal.CLEAR + failed.getMessage());
             }
@@ -60,7 +69,7 @@ public final class TopCommand extends AdminCommand {
     }
 
     private static String hottest(Activity activity) {
-        Table table = new Table("PARTITION", "REQUESTS/S", "", "KEY", "REQUESTS/S", "PARTITION");
+        Table table = new Table("PARTITION", "REQUESTS/S", "", "DB", "KEY", "REQUESTS/S", "PARTITION");
         for (int row = 0;
                 row
                         < Math.min(
@@ -76,6 +85,7 @@ public final class TopCommand extends AdminCommand {
                     partition.map(hot -> "" + hot.partition()).orElse(""),
                     partition.map(hot -> decimal(hot.perSecond())).orElse(""),
                     "|",
+                    key.flatMap(Activity.HotKey::db).map(String::valueOf).orElse(""),
                     key.map(hot -> name(hot.key(), hot.keyBase64())).orElse(""),
                     key.map(hot -> decimal(hot.perSecond())).orElse(""),
                     key.map(hot -> "" + hot.partition()).orElse(""));
@@ -84,7 +94,7 @@ public final class TopCommand extends AdminCommand {
     }
 
     private static String slowest(Activity activity) {
-        Table table = new Table("UTC", "MS", "WAITING", "RETRIED", "AT LEADER", "PATH", "PARTITION", "REQUEST");
+        Table table = new Table("UTC", "MS", "WAITING", "RETRIED", "AT LEADER", "PATH", "PARTITION", "DB", "REQUEST");
         activity.slowest().stream()
                 .limit(ROWS)
                 .forEach(slow -> table.row(
@@ -95,6 +105,7 @@ public final class TopCommand extends AdminCommand {
                         decimal(slow.leaderMicros() / 1e3),
                         slow.gateway() + " > " + (slow.leader().isEmpty() ? "no leader" : slow.leader()),
                         slow.partition(),
+                        slow.db().map(String::valueOf).orElse(""),
                         slow.operation() + " " + name(slow.key(), slow.keyBase64())
                                 + (slow.commands() > 1 ? " (and " + (slow.commands() - 1) + " more)" : "")));
         return table.toString();

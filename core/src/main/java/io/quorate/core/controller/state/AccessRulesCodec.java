@@ -8,7 +8,6 @@ import static io.quorate.core.wire.Codecs.LONG;
 import static io.quorate.core.wire.Codecs.NAME;
 import static io.quorate.core.wire.Codecs.text;
 
-import io.quorate.api.Limits;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.Token;
 import io.quorate.core.access.AccessRules.User;
@@ -22,8 +21,8 @@ import java.util.TreeMap;
 /** The layout of access rules, in controller metadata and in the label of a backup. */
 public final class AccessRulesCodec {
 
-    /** The longest key, plus room for the kind and a colon. */
-    private static final int MAX_GRANT_BYTES = Limits.MAX_KEY_BYTES + 16;
+    /** The longest prefix, plus room for the kind and a colon. */
+    private static final int MAX_GRANT_BYTES = Grant.MAX_PREFIX_BYTES + 16;
 
     private static final Codec<Security> SECURITY =
             enumeration("security mode", 0, List.of(Security.OFF, Security.OPTIONAL, Security.REQUIRED));
