@@ -4,6 +4,9 @@
  * <p>{@link io.quorate.transfer.load.FoundFiles} finds them, and {@link io.quorate.transfer.load.Load} runs the steps. {@code ReplayPlan} reads them
  * once. {@code Replay} then turns their keys and commands into Redis commands, as a migration does, with {@code
  * PostponedExpiry} in place of Redis's suspended expiry.
+ *
+ * <p>Nothing expires until the end, so a key survives if a later command has extended its TTL. So does a field after
+ * {@code HPERSIST}, although Redis 8.8 loses it if it loads the files after the former TTL.
  */
 @NullMarked
 package io.quorate.transfer.load;
