@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Every link in the manual resolves, and every decision record has a status. */
+/** Every link in the manual resolves, and the index of decision records lists each one. */
 class ManualPagesTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final List<String> DIRECTORIES = List.of("", "docs", "docs/adr", "spec", "benchmarks");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-    private static final Pattern STATUS = Pattern.compile("(?m)^Status: (accepted|(?:amended|replaced) by .+)\\.$");
+    private static final Pattern RECORD_IN_INDEX = Pattern.compile("(?m)^- (\\[\\d+\\. .*)$");
     private static final Pattern NOT_IN_ANCHORS = Pattern.compile("[^\\p{L}\\p{N} _-]");
 
     @Test
@@ -38,18 +38,37 @@ class ManualPagesTest {
     }
 
     @Test
-    void everyDecisionRecordHasAStatusThatTheIndexShows() throws IOException {
-        Path directory = ROOT.resolve("docs/adr");
-        String index = Files.readString(directory.resolve("README.md"));
-        try (DirectoryStream<Path> records = Files.newDirectoryStream(directory, "[0-9]*.md")) {
-            for (Path record : records) {
-                List<String> status = found(STATUS, record);
-                assertThat(status).as("the status of %s", record.getFileName()).hasSize(1);
-                String mark = status.contains("accepted") ? "" : ", " + status.getFirst();
-                String ending = Pattern.quote("(" + record.getFileName() + ")" + mark);
-                assertThat(index).containsPattern("(?m)^\\d+\\. [^(]+" + ending + "$");
-            }
+    void theIndexListsEveryDecisionRecordOnceUnderItsTitle() throws IOException {
+        List<String> entries = new ArrayList<>();
+        for (Path record : decisionRecords()) {
+            entries.add("[" + found(HEADING, record).getFirst() + "](" + record.getFileName() + ")");
         }
+        assertThat(found(RECORD_IN_INDEX, ROOT.resolve("docs/adr/README.md")))
+                .containsExactlyInAnyOrderElementsOf(entries);
+    }
+
+    @Test
+    void everyDecisionRecordHasItsOwnNumberAndAmendsNoOther() throws IOException {
+        List<Integer> numbers = new ArrayList<>();
+        for (Path record : decisionRecords()) {
+            String name = record.getFileName().toString();
+            int number = Integer.parseInt(name.substring(0, name.indexOf('-')));
+            numbers.add(number);
+            assertThat(Files.readString(record))
+                    .as(name)
+                    .startsWith("# " + number + ". ")
+                    .contains("\n## Decision\n")
+                    .doesNotContainPattern("(?m)^Status:|This (amends|replaces) ");
+        }
+        assertThat(numbers).isNotEmpty().doesNotHaveDuplicates();
+    }
+
+    private static List<Path> decisionRecords() throws IOException {
+        List<Path> records = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(ROOT.resolve("docs/adr"), "[0-9]*.md")) {
+            files.forEach(records::add);
+        }
+        return records;
     }
 
     private static boolean leadsSomewhere(Path page, String link) throws IOException {
