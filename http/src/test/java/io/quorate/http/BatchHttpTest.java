@@ -189,7 +189,7 @@ class BatchHttpTest {
                 "{\"items\":[1]}",
                 "{\"items\":[{\"op\":\"put\",\"key\":\"a\"}]}",
                 "{\"items\":[{\"op\":\"put\",\"key\":\"a\",\"value\":1,\"valueBase64\":\"\"}]}",
-                "{\"items\":[{\"op\":\"put\",\"key\":\"\",\"value\":1}]}",
+                "{\"items\":[{\"op\":\"put\",\"key\":\"a\",\"db\":\"1\",\"value\":1}]}",
                 "{\"items\":[{\"op\":\"get\",\"keyBase64\":\"!\"}]}",
                 "{\"items\":[{\"op\":\"get\",\"key\":\"a\",\"value\":1}]}",
                 "{\"items\":[{\"op\":\"delete\",\"key\":\"a\",\"ifMatch\":\"*\",\"ifNoneMatch\":\"*\"}]}",

@@ -24,6 +24,9 @@ import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.controller.MetadataLog.Activity;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.KeyCounts;
@@ -75,6 +78,10 @@ final class FakeWorkerService implements WorkerService {
 
     ClusterMap map = ClusterMap.EMPTY;
     String role = "leader";
+
+    /** Empty while the worker does not know it. */
+    volatile Optional<Numbering> numbering = Optional.of(Numbering.DEFAULT);
+
     private long index = 40;
 
     FakeWorkerService(String id) {
@@ -194,18 +201,21 @@ final class FakeWorkerService implements WorkerService {
     private void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
         scans.add(request);
         List<KeyedRecord> wanted = records.tailMap(request.start(), true).entrySet().stream()
-                .filter(each -> each.getKey().startsWith(request.prefix()))
+                .filter(each -> each.getKey().startsWith(request.prefix()) && Key.isKey(each.getKey()))
                 .filter(each -> partitionOf(each.getKey()) == request.partition())
                 .limit(request.limit() + 1L)
                 .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
                 .toList();
-        boolean more = wanted.size() > request.limit();
-        List<KeyedRecord> page = more ? wanted.subList(0, request.limit()) : wanted;
+        // As at a leader, a page has the keys of one database.
+        List<KeyedRecord> page = wanted.stream()
+                .takeWhile(each -> Database.of(each.key()).equals(Database.of(request.start())))
+                .limit(request.limit())
+                .toList();
         ReadOutcome.Served served = new ReadOutcome.Served(id, role, Consistency.LINEARIZABLE, new Revision(3, index));
         callback.accept(nextScan.orElseGet(() -> new ScanOutcome.Page(
                 request.detail() == ScanDetail.COUNT ? List.of() : page,
                 page.size(),
-                more ? Optional.of(wanted.getLast().key()) : Optional.empty(),
+                wanted.stream().skip(page.size()).map(KeyedRecord::key).findFirst(),
                 served)));
     }
 
@@ -228,6 +238,16 @@ final class FakeWorkerService implements WorkerService {
     @Override
     public void pull(Consumer<PullReport> callback) {
         callback.accept(new PullReport(64, 1, 2, 2, 4_096, 17));
+    }
+
+    @Override
+    public boolean knowsRedisConfig() {
+        return numbering.isPresent();
+    }
+
+    @Override
+    public Numbering numbering() {
+        return numbering.orElse(Numbering.DEFAULT);
     }
 
     @Override

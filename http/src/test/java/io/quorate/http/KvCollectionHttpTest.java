@@ -8,24 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
-import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.ClusterMap;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -161,7 +156,7 @@ class KvCollectionHttpTest {
                 "DELETE /kv?confirm=yes&prefix=",
                 "GET /keys?prefix="
             })
-    void aPrefixIsLimitedToTheMaximumKeySize(String request) throws IOException {
+    void aPrefixIsLimitedTo4KiB(String request) throws IOException {
         String[] words = request.split(" ", 2);
         assertThat(send(port, words[0], words[1] + "p".repeat(4_096)).status()).isEqualTo(200);
         ReceivedResponse response = send(port, words[0], words[1] + "p".repeat(4_097));
@@ -199,37 +194,6 @@ class KvCollectionHttpTest {
                 .json();
         assertThat(second.toString()).isEqualTo("{\"deleted\":5,\"unknown\":0}");
         assertThat(keys(send(port, "GET", "/kv").json())).containsExactly("other");
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "'' | a {a} {redis:1 {redis:1x} {redis:256}a {z}",
-                "{ | {a} {redis:1 {redis:1x} {redis:256}a {z}",
-                "{redis | {redis:1 {redis:1x} {redis:256}a",
-                "{redis: | {redis:1 {redis:1x} {redis:256}a",
-                "{redis:1 | {redis:1 {redis:1x}",
-                "{redis:1} | {redis:1}a {redis:1}b",
-                "{redis:1}a | {redis:1}a"
-            })
-    void aDeletionRemovesWhatIsListedInOneDatabaseAndKeepsMarkers(String prefix, String deleted) throws IOException {
-        List<String> all = new ArrayList<>(
-                List.of("a {a} {redis:1 {redis:1x} {redis:256}a {z} {redis:1} {redis:1}a {redis:1}b".split(" ")));
-        IntStream.range(0, 100).forEach(number -> all.add("{redis:16}" + number));
-        all.forEach(key -> worker.store(Bytes.utf8(key), Value.json("v"), new Revision(3, 1)));
-        List<String> expected = List.of(deleted.split(" "));
-        String target = "/kv?prefix=" + URLEncoder.encode(prefix, StandardCharsets.UTF_8);
-
-        JsonNode listed = send(port, "GET", target + "&oneDatabase=true").json();
-        JsonNode counted =
-                send(port, "GET", target + "&oneDatabase=true&count=true").json();
-        send(port, "DELETE", target + "&confirm=yes&limit=10");
-
-        all.removeAll(expected);
-        assertThat(keys(send(port, "GET", "/kv").json())).containsExactlyInAnyOrderElementsOf(all);
-        assertThat(keys(listed)).isEqualTo(expected);
-        assertThat(counted.path("count").intValue()).isEqualTo(expected.size());
     }
 
     @Test

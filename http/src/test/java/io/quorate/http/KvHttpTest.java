@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Consistency;
+import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
@@ -161,13 +162,18 @@ class KvHttpTest {
 
     @Test
     void theKeySizeLimitIsExact() throws IOException {
-        String longest = "%41".repeat(4_096);
-        assertThat(putJson(port, "/kv/" + longest, "{\"value\":\"v\"}").status())
+        assertThat(putJson(port, "/kv/" + "%41".repeat(4_096), "{\"value\":\"v\"}")
+                        .status())
                 .isEqualTo(201);
-        ReceivedResponse longer = putJson(port, "/kv/" + longest + "A", "{\"value\":\"v\"}");
+        String longest = "/kv/" + "%41".repeat(Limits.MAX_KEY_BYTES);
+        assertThat(HttpFixture.sendBody(port, "POST", "/request", longest + "\nv", "Quorate-Method: PUT")
+                        .status())
+                .isBetween(200, 201);
+        ReceivedResponse longer =
+                HttpFixture.sendBody(port, "POST", "/request", longest + "A\nv", "Quorate-Method: PUT");
         assertThat(longer.status()).isEqualTo(414);
         assertThat(longer.json().path("type").stringValue()).isEqualTo("urn:quorate:problem:key-too-large");
-        assertThat(longer.json().path("detail").stringValue()).contains("4096");
+        assertThat(longer.json().path("detail").stringValue()).contains("" + Limits.MAX_KEY_BYTES);
         assertThat(send(port, "GET", "/kv/" + "A".repeat(30_000)).status()).isEqualTo(414);
     }
 

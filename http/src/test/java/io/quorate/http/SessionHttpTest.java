@@ -78,7 +78,7 @@ class SessionHttpTest {
     @Test
     void openingASessionRequiresPost() throws IOException {
         assertThat(send(port, "GET", "/sessions?key=a").status()).isEqualTo(405);
-        assertThat(send(port, "POST", "/sessions?key=" + "x".repeat(4_097)).status())
+        assertThat(send(port, "POST", "/sessions?key=" + "x".repeat(21_000)).status())
                 .isEqualTo(414);
     }
 

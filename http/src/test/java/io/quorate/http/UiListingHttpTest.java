@@ -71,11 +71,31 @@ class UiListingHttpTest {
     void onlyTheConsoleUsesMaintainedCountsAndOnlyForAWholeDatabase() throws IOException {
         worker.partitionCounts = Optional.of(List.of(new KeyCounts(1, 20, 0, 900, true)));
 
-        assertThat(send(port, "GET", "/ui/api/kv?count").text()).isEqualTo("{\"count\":42}");
-        assertThat(send(port, "GET", "/ui/api/kv?count&prefix=%7Bredis:1%7D").text())
-                .isEqualTo("{\"count\":21}");
+        assertThat(send(port, "GET", "/ui/api/kv?count").text()).isEqualTo("{\"count\":0}");
+        assertThat(send(port, "GET", "/ui/api/kv?count&db=all").text()).isEqualTo("{\"count\":40}");
+        assertThat(send(port, "GET", "/ui/api/kv?count&db=1").text()).isEqualTo("{\"count\":20}");
         assertThat(send(port, "GET", "/ui/api/kv?count&prefix=k").text()).isEqualTo("{\"count\":5}");
         assertThat(send(fixture.worker(worker), "GET", "/kv?count").text()).isEqualTo("{\"count\":6}");
+    }
+
+    @Test
+    void theDatabaseTheEmptyKeyAndALongUrlReachTheWorker() throws IOException {
+        String json = "Content-Type: application/json";
+        assertThat(HttpFixture.putJson(port, "/ui/api/kv/?emptyKey=true&db=2", "{\"value\":1}")
+                        .status())
+                .isEqualTo(201);
+        String padded = "/ui/api/kv?db=2" + "&".repeat(30_000);
+
+        assertThat(send(port, "PATCH", "/ui/api/kv/?emptyKey=true&db=2&ttl=1h", json)
+                        .status())
+                .isEqualTo(200);
+        assertThat(send(port, "GET", "/ui/api/keys?db=2").json().path("keys").toString())
+                .isEqualTo("[\"\"]");
+        assertThat(send(port, "GET", "/ui/api/keys").json().path("keys")).hasSize(6);
+        assertThat(HttpFixture.sendBody(port, "POST", "/request", padded, "Quorate-Method: GET")
+                        .json()
+                        .findValuesAsString("key"))
+                .containsExactly("");
     }
 
     @Test

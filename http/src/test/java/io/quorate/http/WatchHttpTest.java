@@ -11,6 +11,9 @@ import io.quorate.api.Value;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.threads.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
@@ -128,6 +131,47 @@ class WatchHttpTest {
         assertThat(response.headers().firstValue("Cache-Control")).contains("no-store");
         assertThat(response.headers().firstValue("Vary")).contains("accept");
         assertThat(response.headers().firstValue("X-Accel-Buffering")).contains("no");
+    }
+
+    private static KeyChange deleted(int database, String name, int item) {
+        Bytes key = Numbering.DEFAULT.database(database).stored(Bytes.utf8(name));
+        return new KeyChange.Deleted(key, new Revision(3, 11), item, 1_000);
+    }
+
+    @Test
+    void aWatchPassesOverTheChangesOfOtherDatabases() {
+        collect(watch("/watch", "Accept", "application/x-ndjson"));
+        begin();
+        response(0, List.of(deleted(1, "other", 0)), 11);
+        response(0, List.of(deleted(2, "other", 0), deleted(0, "", 1)), 12);
+
+        assertThat(line(1)).startsWith("{\"event\":\"delete\",\"key\":\"\",");
+        assertThat(worker.watches)
+                .isNotEmpty()
+                .allMatch(each -> each.request()
+                        .prefix()
+                        .equals(KeyPrefix.of(Database.SHARDED).encode()));
+    }
+
+    @Test
+    void aWatchOfOneDatabasePollsItsPartitionAndShowsNames() {
+        int partition = Numbering.DEFAULT.database(1).partition(worker.map.partitioning());
+        collect(watch("/watch?db=1&prefix=k", "Accept", "application/x-ndjson"));
+        response(partition, List.of(), 10);
+        response(partition, List.of(deleted(1, "k", 0)), 11);
+
+        assertThat(line(1)).startsWith("{\"event\":\"delete\",\"key\":\"k\",");
+        assertThat(waits(1 - partition)).isEmpty();
+    }
+
+    @Test
+    void aWatchOfAllDatabasesSaysWhereEachChangeIs() {
+        collect(watch("/watch?db=all", "Accept", "application/x-ndjson"));
+        begin();
+        response(0, List.of(deleted(7, "k", 0), deleted(0, "k", 1)), 11);
+
+        assertThat(line(1)).contains("\"db\":7,\"key\":\"k\"");
+        assertThat(line(2)).contains("\"db\":0,\"key\":\"k\"");
     }
 
     @Test

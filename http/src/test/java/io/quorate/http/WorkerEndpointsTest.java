@@ -204,7 +204,7 @@ class WorkerEndpointsTest {
                 .startsWith("{\"key\":\"demo-key\",\"partition\":0,\"primary\":\"http://127.0.0.1:8002\","
                         + "\"replicas\":[\"http://127.0.0.1:8001\",\"http://127.0.0.1:8003\"],\"term\":5,");
         assertThat(send(port, "GET", "/map?key=").status()).isEqualTo(400);
-        assertThat(send(port, "GET", "/map?key=" + "a".repeat(4_097)).status()).isEqualTo(414);
+        assertThat(send(port, "GET", "/map?key=" + "a".repeat(21_000)).status()).isEqualTo(414);
         ReceivedResponse whole = send(port, "GET", "/map");
         assertThat(whole.json().path("version").longValue()).isEqualTo(9);
         assertThat(whole.json().path("workers").path("w1").path("http").stringValue())

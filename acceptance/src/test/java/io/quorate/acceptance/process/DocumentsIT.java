@@ -224,7 +224,7 @@ class DocumentsIT {
                                 1,
                                 "'index':'books','query':'@year:[$from +inf]','params':{'from':1962},'sort':'year','descending':true,'offset':1"))
                 .isEqualTo(
-                        "200 {'keyPrefix':'{redis:1}','total':2,'results':[{'key':'book:1',SCORE,'document':{'title':'Dune','year':1965},'fields':{'year':'1965'}}]}");
+                        "200 {'total':2,'results':[{'key':'book:1',SCORE,'document':{'title':'Dune','year':1965},'fields':{'year':'1965'}}]}");
         assertThat(search(1, "'index':'books','query':'$word','params':{'word':'ubik'},'fields':['$.year']"))
                 .endsWith("[{'key':'book:3',SCORE,'fields':{'$.year':'1969'}}]}");
         assertThat(search(1, "'index':'books','query':'dune','fields':[]")).endsWith("[{'key':'book:1',SCORE}]}");

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Provokes the documented statuses that need no fault. */
 final class KeyStatuses {
-    private static final int TOO_LONG_KEY = 4_097;
+    private static final int TOO_LONG_KEY = 21_000;
     private static final int TOO_LONG_VALUE = (1 << 20) + 1;
 
     private final ContractClient client;

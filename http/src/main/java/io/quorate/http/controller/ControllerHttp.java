@@ -21,6 +21,7 @@ import io.quorate.core.port.Gate;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpListener;
 import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.LongUrls;
 import io.quorate.http.exchange.MapHandler;
 import io.quorate.http.exchange.OpenApi;
 import io.quorate.http.exchange.Probes;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -69,6 +71,7 @@ public final class ControllerHttp {
     private final NodeHttpClient upstream;
     private final StreamProxy streams;
     private final ActiveControllerProxy proxy;
+    private final Routes table;
     private final HttpListener listener;
 
     /**
@@ -104,7 +107,7 @@ public final class ControllerHttp {
         this.service = service;
         this.probes = new Probes(settings.certificates(), scrape);
         var backup = new BackupHandler(backups);
-        Routes table = new Routes(
+        this.table = new Routes(
                 Stream.of(
                                 routes(new HeartbeatHandler(redisChanges, gate, mayReport), backup),
                                 consoleRoutes(backup),
@@ -124,7 +127,13 @@ public final class ControllerHttp {
                 post("/default-limit", NODE, active(redis::defaultLimit)),
                 post("/declaration", NODE, exchange -> access.declare(exchange, settings.certificates())),
                 get("/health", NONE, this::health),
-                get("/map", NONE, active(new MapHandler(service::map)::handle)),
+                get(
+                        "/map",
+                        NONE,
+                        active(new MapHandler(
+                                service::map,
+                                () -> Optional.of(service.redisConfig().numbering()))::handle)),
+                post("/request", AUTHENTICATED, this::withLongUrl),
                 get("/workers", MONITOR, active(cluster::workers)),
                 get("/partitions", MONITOR, active(cluster::partitions)),
                 post("/admin/settings", ADMIN, active(admin::updateSettings)),
@@ -194,6 +203,10 @@ public final class ControllerHttp {
                         "/ui/api/watch",
                         AUTHENTICATED,
                         exchange -> proxy.activeStream(exchange, streams, uiKv::watch)));
+    }
+
+    private void withLongUrl(Exchange exchange) {
+        LongUrls.handle(exchange, table, settings.maxJsonBodyBytes());
     }
 
     private void rollout(Exchange exchange) {

@@ -4,20 +4,21 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.ProcessId;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.message.Cursors;
 import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import io.quorate.http.outgoing.NodeHttpClient;
 import io.quorate.http.scan.KeyPages;
-import io.quorate.platform.text.Urls;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -29,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Handles {@code GET /ui/api/keys}: the keys stored on one worker, or merged from all workers that are up. */
 final class UiKeysHandler {
-    static final List<String> PARAMETERS = List.of("worker", "prefix", "limit", "cursor");
+    static final List<String> PARAMETERS = List.of("worker", RequestKeys.DB, "prefix", "limit", "cursor");
 
     private final ControllerService service;
     private final NodeHttpClient upstream;
@@ -43,8 +44,9 @@ final class UiKeysHandler {
 
     void handle(Exchange exchange) {
         Query query = exchange.query(PARAMETERS);
-        KeyQuery keys = KeyPages.query(query);
-        if (!exchange.permissions().canRead(keys.prefix())) {
+        KeyPrefix prefix = new RequestKeys(query, service.redisConfig()::numbering).prefix();
+        KeyQuery keys = KeyPages.query(query, prefix);
+        if (!exchange.permissions().canRead(prefix)) {
             exchange.auditForbidden();
             throw ProblemException.of(exchange.caller().denial());
         }
@@ -52,8 +54,7 @@ final class UiKeysHandler {
         Map<ProcessId, WorkerView> processes = new LinkedHashMap<>();
         UiKvHandler.candidates(service, query.text("worker"))
                 .forEach(worker -> processes.putIfAbsent(LoopId.processOf(worker.worker()), worker));
-        String target = "/keys?limit=" + keys.limit() + "&prefix=" + Urls.encode(keys.prefix())
-                + keys.after().map(after -> "&cursor=" + Cursors.encode(after)).orElse("");
+        String target = "/keys" + query.encode(KeyPages.PARAMETERS);
         Map<String, String> headers = exchange.forwardingHeaders();
         headers.put("Accept", MediaTypes.JSON);
         List<KeyPage> pages = new ArrayList<>();
@@ -64,10 +65,14 @@ final class UiKeysHandler {
                             worker.address().http(), target, headers, settings.requestTimeoutMillis()),
                     exchange.guarded(response -> {
                         response.read(JsonNode.class)
-                                .flatMap(UiKeysHandler::page)
+                                .flatMap(document -> page(document, prefix.database()))
                                 .ifPresentOrElse(pages::add, () -> unreachable.add(worker.worker()));
                         if (pages.size() + unreachable.size() == processes.size()) {
-                            respond(exchange, query, KeyPages.merged(pages, keys.limit()), unreachable);
+                            respond(
+                                    exchange,
+                                    query,
+                                    KeyPages.within(KeyPages.merged(pages, keys.limit()), prefix),
+                                    unreachable);
                         }
                     }));
         }
@@ -87,15 +92,15 @@ final class UiKeysHandler {
         KeyPages.respond(exchange, page, json -> ResponseJson.strings(json, "withoutAnswerOf", unreachable));
     }
 
-    private static Optional<KeyPage> page(JsonNode document) {
+    private static Optional<KeyPage> page(JsonNode document, Database database) {
         try {
             List<Bytes> keys = new ArrayList<>();
             for (JsonNode key : document.path("keys")) {
-                keys.add(
+                keys.add(database.stored(
                         key.isString()
                                 ? Bytes.utf8(key.stringValue())
                                 : Bytes.wrap(Base64.getDecoder()
-                                        .decode(key.path("keyBase64").asString())));
+                                        .decode(key.path("keyBase64").asString()))));
             }
             return Optional.of(new KeyPage(keys, document.has("cursor") && !keys.isEmpty()));
         } catch (JacksonException | IllegalArgumentException malformed) {

@@ -19,14 +19,13 @@ import io.quorate.http.outgoing.NodeHttpClient;
 import io.quorate.http.scan.KvPrefixHandler;
 import io.quorate.http.search.SearchHandler;
 import io.quorate.http.watch.WatchHandler;
-import io.quorate.platform.text.Urls;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Handles the web UI's requests on keys and indexes, such as {@code /ui/api/kv}, by forwarding them
@@ -43,7 +42,7 @@ final class UiKvHandler {
     private static final String KV_PREFIX = "/ui/api/kv/";
 
     private static final List<String> FORWARDED_PARAMETERS =
-            List.of("consistency", "raw", "ttl", WriteParameters.EXPLAIN);
+            RequestKeys.parametersWith("consistency", "raw", "ttl", WriteParameters.EXPLAIN);
     private static final List<String> CONDITION_HEADERS = List.of("If-Match", "If-None-Match");
     private static final List<String> WATCH_HEADERS = List.of("Accept", "Last-Event-ID");
 
@@ -62,25 +61,24 @@ final class UiKvHandler {
 
     /** Lists the keys of the whole cluster through a worker. */
     void list(Exchange exchange) {
-        RequestKeys.prefix(exchange.query(KvPrefixHandler.LIST_PARAMETERS));
+        keys(exchange, KvPrefixHandler.LIST_PARAMETERS).prefixOrAll();
         List<WorkerView> up = candidates(service, Optional.empty());
         send(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, up);
     }
 
     void deleteAll(Exchange exchange) {
         exchange.requireJson();
-        RequestKeys.prefix(exchange.query(KvPrefixHandler.DELETE_PARAMETERS));
+        keys(exchange, KvPrefixHandler.DELETE_PARAMETERS).prefix();
         send(exchange, exchange.withQuery("/kv"), Bytes.EMPTY, candidates(service, Optional.empty()));
     }
 
     void get(Exchange exchange) {
-        forward(exchange, List.of("worker", "consistency"), Bytes.EMPTY);
+        forward(exchange, RequestKeys.parametersWith("worker", "consistency"), Bytes.EMPTY);
     }
 
     void elements(Exchange exchange) {
         String path = exchange.path().substring("/ui/api".length());
-        RequestKeys.of(path, CollectionWrites.PREFIX);
-        exchange.query(CollectionReads.PARAMETERS);
+        keys(exchange, CollectionReads.PARAMETERS).inPath(path, CollectionWrites.PREFIX);
         send(exchange, exchange.withQuery(path), Bytes.EMPTY, candidates(service, Optional.empty()));
     }
 
@@ -88,9 +86,8 @@ final class UiKvHandler {
     void putElements(Exchange exchange) {
         exchange.requireJson();
         String path = exchange.path().substring("/ui/api".length());
-        RequestKeys.of(path, CollectionWrites.PREFIX);
-        exchange.query(
-                exchange.method().equals("PUT") ? CollectionWrites.PARAMETERS : CollectionWrites.EDIT_PARAMETERS);
+        keys(exchange, exchange.method().equals("PUT") ? CollectionWrites.PARAMETERS : CollectionWrites.EDIT_PARAMETERS)
+                .inPath(path, CollectionWrites.PREFIX);
         exchange.readBody(
                 settings.maxJsonBodyBytes(),
                 body -> send(exchange, exchange.withQuery(path), body, candidates(service, Optional.empty())));
@@ -111,17 +108,17 @@ final class UiKvHandler {
 
     void delete(Exchange exchange) {
         exchange.requireJson();
-        forward(exchange, List.of("worker"), Bytes.EMPTY);
+        forward(exchange, RequestKeys.parametersWith("worker"), Bytes.EMPTY);
     }
 
     void expire(Exchange exchange) {
         exchange.requireJson();
-        forward(exchange, List.of("worker", "ttl"), Bytes.EMPTY);
+        forward(exchange, RequestKeys.parametersWith("worker", "ttl"), Bytes.EMPTY);
     }
 
     /** With {@code raw}, the body is the value. */
     void put(Exchange exchange) {
-        List<String> parameters = List.of("worker", "raw", "ttl", WriteParameters.EXPLAIN);
+        List<String> parameters = RequestKeys.parametersWith("worker", "raw", "ttl", WriteParameters.EXPLAIN);
         if (!exchange.query(parameters).flag("raw")) {
             exchange.requireJson();
         }
@@ -133,7 +130,7 @@ final class UiKvHandler {
 
     /** Chooses workers round-robin, so that a client that reconnects after a failure does not get the same one again. */
     void watch(Exchange exchange) {
-        RequestKeys.prefix(exchange.query(WatchHandler.PARAMETERS));
+        keys(exchange, WatchHandler.PARAMETERS).prefixOrAll();
         List<WorkerView> workers = new ArrayList<>(candidates(service, Optional.empty()));
         Collections.rotate(workers, rotation--);
         Map<String, String> headers = exchange.headers(WATCH_HEADERS);
@@ -146,11 +143,12 @@ final class UiKvHandler {
     }
 
     private void forward(Exchange exchange, List<String> parameters, Bytes body) {
-        RequestKeys.of(exchange.path(), KV_PREFIX);
-        Query query = exchange.query(parameters);
+        RequestKeys keys = keys(exchange, parameters);
+        keys.inPath(exchange.path(), KV_PREFIX);
+        Query query = keys.query();
         List<WorkerView> workers = candidates(service, query.text("worker"));
         String rawKey = exchange.path().substring(KV_PREFIX.length());
-        send(exchange, KvHandler.PREFIX + rawKey + forwardedQuery(query), body, workers);
+        send(exchange, KvHandler.PREFIX + rawKey + query.encode(FORWARDED_PARAMETERS), body, workers);
     }
 
     private void send(Exchange exchange, String target, Bytes body, List<WorkerView> workers) {
@@ -168,17 +166,15 @@ final class UiKvHandler {
                 (worker, callback) -> upstream.send(request(exchange, worker, target, headers, body), callback));
     }
 
-    private static String forwardedQuery(Query query) {
-        String given = FORWARDED_PARAMETERS.stream()
-                .flatMap(name -> query.text(name).stream().map(value -> name + "=" + Urls.encode(value)))
-                .collect(Collectors.joining("&"));
-        return given.isEmpty() ? "" : "?" + given;
+    private RequestKeys keys(Exchange exchange, List<String> parameters) {
+        return new RequestKeys(exchange.query(parameters), service.redisConfig()::numbering);
     }
 
-    /** Returns the named worker, or all workers that are up. */
+    /** Returns the named worker, or all workers that are up. During an upgrade, those of the new release come first. */
     static List<WorkerView> candidates(ControllerService service, Optional<String> named) {
         List<WorkerView> chosen = service.workers().stream()
                 .filter(worker -> named.map(worker.worker()::equals).orElse(worker.status() == WorkerView.Status.UP))
+                .sorted(Comparator.comparingInt(worker -> -worker.software().level()))
                 .toList();
         if (chosen.isEmpty()) {
             throw named.map(name -> ProblemException.badRequest(

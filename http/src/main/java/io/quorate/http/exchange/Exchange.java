@@ -63,11 +63,17 @@ public final class Exchange {
 
     private final HttpServerRequest request;
     private final HttpServerResponse response;
-    private final RequestTarget target;
+
     private final ClientConnection connection;
 
     private final RequestMeter meter;
     private final long startedNanos = System.nanoTime();
+    private String method;
+    private RequestTarget target;
+
+    /** The body, if it has arrived together with the target. */
+    private @Nullable Bytes receivedBody;
+
     private String route = "other";
     private Caller caller = Caller.ANONYMOUS;
     private Optional<Sender> forwardedFor = Optional.empty();
@@ -80,6 +86,7 @@ public final class Exchange {
 
         this.request = request;
         this.response = request.response();
+        this.method = request.method().name();
         this.target = target;
         this.connection = connection;
 
@@ -91,7 +98,14 @@ public final class Exchange {
     }
 
     public String method() {
-        return request.method().name();
+        return method;
+    }
+
+    /** Continues as the request that the body has described. */
+    void become(String otherMethod, RequestTarget otherTarget, Bytes body) {
+        method = otherMethod;
+        target = otherTarget;
+        receivedBody = body;
     }
 
     void sentBy(Caller sender, AccessService service) {
@@ -200,6 +214,13 @@ public final class Exchange {
 
     /** Buffers the whole body and passes it to the callback, or rejects the request if the body exceeds the limit. */
     public void readBody(int limitBytes, Supplier<ProblemException> tooLarge, Consumer<Bytes> callback) {
+        if (receivedBody != null) {
+            if (receivedBody.length() > limitBytes) {
+                throw tooLarge.get();
+            }
+            callback.accept(receivedBody);
+            return;
+        }
         new BodyReader(this, limitBytes, tooLarge, body -> {
                     bodyArrived.run();
                     callback.accept(body);
@@ -306,7 +327,8 @@ public final class Exchange {
         }
         if (rejection.status() == Problem.UNAUTHENTICATED.httpStatus()) {
             // A Basic challenge would make the browser show its own login dialog over the web console.
-            response.putHeader("WWW-Authenticate", path().startsWith("/ui/") ? CONSOLE_CHALLENGE : CHALLENGE);
+            boolean mayBeConsole = path().startsWith("/ui/") || path().equals(LongUrls.PATH);
+            response.putHeader("WWW-Authenticate", mayBeConsole ? CONSOLE_CHALLENGE : CHALLENGE);
         }
         end(rejection.status(), Problems.MEDIA_TYPE, Problems.body(rejection, outcome, more));
     }

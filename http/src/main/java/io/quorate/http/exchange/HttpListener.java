@@ -247,7 +247,10 @@ public final class HttpListener {
         DecoderResult result = request.decoderResult();
         ProblemException rejection = switch (result.cause()) {
             case TooLongHttpLineException tooLong ->
-                ProblemException.of(Problem.KEY_TOO_LARGE, "The request line is too long for any valid key.");
+                ProblemException.of(
+                        Problem.KEY_TOO_LARGE,
+                        "The request line exceeds the limit of " + HttpSettings.Limit.MAX_REQUEST_LINE_BYTES
+                                + " bytes. Send a longer URL in the body of POST /request.");
             case TooLongHttpHeaderException tooLong ->
                 new ProblemException(
                         Problem.BAD_REQUEST,

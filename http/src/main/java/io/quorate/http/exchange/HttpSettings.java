@@ -55,8 +55,8 @@ public record HttpSettings(
     public record Limit(int maxConnections, long idleMillis, long bodyMillis, long writeMillis) {
         public static final Limit DEFAULT = new Limit(10_000, 75_000, 30_000, 60_000);
 
-        /** Fits a percent-encoded key of the maximum size, plus parameters. */
-        static final int MAX_REQUEST_LINE_BYTES = 3 * Limits.MAX_KEY_BYTES + 8_192;
+        /** Fits a percent-encoded key of 4 KiB, plus parameters. Unlike a body, it is buffered for a client that is not known. */
+        static final int MAX_REQUEST_LINE_BYTES = 20_480;
 
         static final int MAX_HEADER_BYTES = 16_384;
 

@@ -1,5 +1,7 @@
 package io.quorate.http.exchange;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
@@ -8,6 +10,8 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
@@ -17,29 +21,58 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code GET /map}: the leader and replicas of a key, or the whole partition map. */
 public final class MapHandler {
-    private static final List<String> PARAMETERS = List.of("key");
+    private static final List<String> PARAMETERS = RequestKeys.parametersWith("key");
+
+    /** @param databasePartitions by the database's number; -1 for the sharded one */
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    record WholeMap(
+            @JsonUnwrapped ClusterMap map,
+            Optional<Integer> shardedDatabase,
+            Optional<List<Integer>> databasePartitions) {}
 
     private final Supplier<ClusterMap> maps;
+    private final Supplier<Optional<Numbering>> numberings;
 
-    public MapHandler(Supplier<ClusterMap> maps) {
+    /** @param numberings empty while the node does not know it */
+    public MapHandler(Supplier<ClusterMap> maps, Supplier<Optional<Numbering>> numberings) {
         this.maps = maps;
+        this.numberings = numberings;
     }
 
     public void handle(Exchange exchange) {
         ClusterMap map = maps.get();
+        Optional<Numbering> numbering = numberings.get();
         UnaryOperator<String> clientAddress = exchange::forClient;
-        Optional<Bytes> key = exchange.query(PARAMETERS).bytes("key").map(RequestKeys::checked);
-        if (key.isEmpty()) {
-            exchange.json(200, Bytes.wrap(JsonMapper.shared().writeValueAsBytes(withAddresses(map, clientAddress))));
-        } else {
+        var keys = new RequestKeys(
+                exchange.query(PARAMETERS), () -> numbering.orElseThrow(ProblemException::withoutNumbering));
+        Optional<Bytes> key = keys.query().bytes("key").map(keys::inUrl);
+        if (key.isPresent()) {
             PartitionRoute route = route(map, key.get());
-            exchange.json(200, json -> write(json, map, key.get(), route, clientAddress));
+            exchange.json(200, json -> {
+                write(json, map, key.get(), route, clientAddress);
+                numbering.ifPresent(known -> json.writeNumberProperty("shardedDatabase", known.sharded()));
+            });
+        } else if (keys.isDefault()) {
+            exchange.respond(new WholeMap(
+                    withAddresses(map, clientAddress),
+                    numbering.map(Numbering::sharded),
+                    numbering.filter(_ -> map.partitions() > 0).map(known -> partitions(known, map.partitioning()))));
+        } else {
+            throw ProblemException.badRequest(
+                    "Parameter db requires key. The whole map has the partition of every database.");
         }
+    }
+
+    private static List<Integer> partitions(Numbering numbering, Partitioning partitioning) {
+        return IntStream.range(0, Database.COUNT)
+                .mapToObj(numbering::database)
+                .map(database -> database.isSharded() ? -1 : database.partition(partitioning))
+                .toList();
     }
 
     private static ClusterMap withAddresses(ClusterMap map, UnaryOperator<String> clientAddress) {
@@ -68,7 +101,7 @@ public final class MapHandler {
                 .map(Member::worker)
                 .filter(worker -> !leader.equals(Optional.of(worker)))
                 .toList();
-        ResponseJson.bytes(json, "key", key);
+        ResponseJson.key(json, key);
         json.writeNumberProperty("partition", route.partition());
         ResponseJson.orNull(
                 json, "primary", leader.flatMap(worker -> address(map, worker)).map(clientAddress));
@@ -87,7 +120,7 @@ public final class MapHandler {
                 "learnerIds",
                 route.learners().stream().map(Member::worker).toList());
         json.writeNumberProperty("mapVersion", map.version());
-        if (map.partitioner() == Partitioner.CRC16) {
+        if (map.partitioner() == Partitioner.CRC16 && Database.of(key).isSharded()) {
             json.writeNumberProperty("slot", Partitioning.slot(key));
         }
     }

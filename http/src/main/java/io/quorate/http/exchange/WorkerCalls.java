@@ -5,12 +5,16 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.RequestKeys;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -23,6 +27,33 @@ public record WorkerCalls(WorkerService service, HttpSettings settings, Exchange
             throw ProblemException.withoutMap();
         }
         return service.map().partitioning();
+    }
+
+    /** Parses the query, which may have these parameters. */
+    public RequestKeys keys(List<String> parameters) {
+        return new RequestKeys(exchange.query(parameters), this::numbering);
+    }
+
+    /** Returns the numbers of the databases, or rejects the request if the worker does not know them yet. */
+    public Numbering numbering() {
+        if (!service.knowsRedisConfig()) {
+            throw ProblemException.withoutNumbering();
+        }
+        return service.numbering();
+    }
+
+    /** Authorizes and audits a read of many keys that the worker does not see as such. */
+    public void authorize(String action, KeyPrefix prefix) {
+        String request = action + " "
+                + (prefix.spansDatabases()
+                        ? "all databases"
+                        : service.numbering().describe(prefix.stored()));
+        if (!exchange.permissions().canRead(prefix)) {
+            throw ProblemException.of(settings.access().deny(exchange.caller(), request));
+        }
+        if (settings.access().auditsAllRequests()) {
+            settings.access().audit("asked", exchange.caller(), request, "served");
+        }
     }
 
     public void read(ReadRequest request, long timeoutMillis, Consumer<ReadOutcome> callback) {

@@ -5,15 +5,19 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.key.Database;
+import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.platform.text.JsonDocuments;
 import io.quorate.platform.text.MalformedJsonException;
 import io.quorate.platform.text.TextDecoding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
@@ -24,26 +28,35 @@ public final class BatchHandler {
             "The body must be {\"items\":[{\"op\":\"put\",\"key\":\"…\",\"value\":\"…\"},…]}; add"
                     + " \"atomic\":true for an all-or-nothing batch.";
 
+    /** Room for the longest key in Base64, beside the largest value. */
+    private static final int KEY_BYTES = 2 << 20;
+
     private BatchHandler() {}
 
     public static void handle(WorkerCalls calls) {
         Exchange exchange = calls.exchange();
         exchange.requireJson();
-        WriteParameters parameters = WriteParameters.of(exchange, exchange.query(List.of(WriteParameters.W)), false);
+        RequestKeys keys = calls.keys(List.of(WriteParameters.W, RequestKeys.DB));
+        WriteParameters parameters = WriteParameters.of(exchange, keys.query(), false);
         if (!parameters.condition().equals(Condition.ALWAYS)) {
             throw ProblemException.badRequest(
                     "Specify the conditions of a batch in its items, with ifMatch or ifNoneMatch.");
         }
         int maxValueBytes = calls.settings().maxSmallValueBytes();
-        exchange.readBody(calls.settings().maxJsonBodyBytes(), () -> Representations.tooLarge(maxValueBytes), body -> {
-            JsonNode document = document(body);
-            List<Command> items = items(document.path("items"), maxValueBytes);
-            if (document.path("atomic").booleanValue(false)) {
-                executeAtomically(calls, items, parameters);
-            } else {
-                executeIndependently(calls, items, parameters);
-            }
-        });
+        exchange.readBody(
+                calls.settings().maxJsonBodyBytes() + KEY_BYTES,
+                () -> Representations.tooLarge(maxValueBytes),
+                body -> {
+                    JsonNode document = document(body);
+                    List<Command> items = items(document.path("items"), keys, maxValueBytes);
+                    if (document.path("atomic").booleanValue(false)) {
+                        executeAtomically(calls, items, parameters);
+                    } else {
+                        boolean isDefault = keys.isDefault()
+                                && document.path("items").valueStream().noneMatch(item -> item.has("db"));
+                        executeIndependently(new DatabaseHints(calls, isDefault), items, parameters);
+                    }
+                });
     }
 
     private static JsonNode document(Bytes body) {
@@ -67,7 +80,7 @@ public final class BatchHandler {
         return document;
     }
 
-    private static List<Command> items(JsonNode array, int maxValueBytes) {
+    private static List<Command> items(JsonNode array, RequestKeys keys, int maxValueBytes) {
         if (array.isEmpty() || array.size() > WriteRequest.MAX_COMMANDS) {
             throw ProblemException.badRequest(
                     "A batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + array.size() + ".");
@@ -75,7 +88,10 @@ public final class BatchHandler {
         List<Command> items = new ArrayList<>();
         for (JsonNode item : array) {
             try {
-                items.add(BatchOperation.of(item, value -> Representations.checked(value, maxValueBytes)));
+                items.add(BatchOperation.of(
+                        item,
+                        name -> keys.stored(database(item, keys), name),
+                        value -> Representations.checked(value, maxValueBytes)));
             } catch (ProblemException rejection) {
                 throw rejection.withDetail(
                         "Item " + items.size() + ": " + rejection.detail() + " Nothing was written.");
@@ -84,10 +100,19 @@ public final class BatchHandler {
         return items;
     }
 
-    private static void executeIndependently(WorkerCalls calls, List<Command> items, WriteParameters parameters) {
+    private static Database database(JsonNode item, RequestKeys keys) {
+        OptionalInt own = BatchOperation.database(item);
+        if (own.isEmpty() && keys.isAll()) {
+            throw ProblemException.badRequest("With db=all, each item requires its own db.");
+        }
+        return own.isPresent() ? keys.numbering().get().database(own.getAsInt()) : keys.database();
+    }
+
+    private static void executeIndependently(DatabaseHints hints, List<Command> items, WriteParameters parameters) {
+        WorkerCalls calls = hints.calls();
         validateIndependent(items, parameters.idempotency());
         BatchResponse response = new BatchResponse(calls.exchange(), items);
-        BatchReads reads = new BatchReads(calls, items, response);
+        BatchReads reads = new BatchReads(hints, items, response);
         for (int number = 0; number < items.size(); number++) {
             int item = number;
             if (items.get(item) instanceof Command.Get) {

@@ -5,10 +5,13 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.message.EntityTags;
 import io.quorate.http.message.ProblemException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
@@ -23,21 +26,38 @@ public final class BatchOperation {
             "add", Set.of("add", "ifMatch", "ifNoneMatch"),
             "expire", Set.of("ttl", "ifMatch", "ifNoneMatch"));
 
-    private static final Set<String> ALWAYS = Set.of("op", "key", "keyBase64");
+    private static final Set<String> ALWAYS = Set.of("op", "db", "key", "keyBase64");
 
     private BatchOperation() {}
 
     /**
+     * Returns the command with the item's name as its key.
+     *
      * @param check may reject or normalize the value of a put
      * @throws ProblemException if the item is invalid
      */
     public static Command of(JsonNode object, UnaryOperator<Value> check) {
+        return of(object, name -> name, check);
+    }
+
+    /** Returns the number of the item's database, if it has its own. */
+    public static OptionalInt database(JsonNode object) {
+        JsonNode number = object.path("db");
+        if (!number.isMissingNode()
+                && !(number.isIntegralNumber() && number.canConvertToInt() && Numbering.isValid(number.intValue()))) {
+            throw ProblemException.badRequest("db must be an integer from 0 to " + (Database.COUNT - 1) + ".");
+        }
+        return number.isMissingNode() ? OptionalInt.empty() : OptionalInt.of(number.intValue());
+    }
+
+    /** @param keys returns the command's key for a name */
+    static Command of(JsonNode object, UnaryOperator<Bytes> keys, UnaryOperator<Value> check) {
         String op = object.path("op").isString() ? object.path("op").stringValue() : "";
         Set<String> members = MEMBERS.get(op);
         if (members == null) {
             throw ProblemException.badRequest("op must be one of put, get, delete, add, expire.");
         }
-        Bytes key = key(object, op, members);
+        Bytes key = keys.apply(key(object, op, members));
         Condition condition = condition(object);
         return switch (op) {
             case "get" -> new Command.Get(key, condition);

@@ -4,6 +4,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
+import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.WorkerCalls;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,13 +22,15 @@ final class BatchReads {
             new ReadOutcome.NotServed(Problem.DEADLINE, "earlier reads in the batch used up the request timeout");
 
     private final WorkerCalls calls;
+    private final DatabaseHints hints;
     private final List<Command> items;
     private final BatchResponse response;
     private final Deque<Integer> remaining = new ArrayDeque<>();
     private final long deadlineNanos;
 
-    BatchReads(WorkerCalls calls, List<Command> items, BatchResponse response) {
-        this.calls = calls;
+    BatchReads(DatabaseHints hints, List<Command> items, BatchResponse response) {
+        this.calls = hints.calls();
+        this.hints = hints;
         this.items = items;
         this.response = response;
         this.deadlineNanos = System.nanoTime()
@@ -50,13 +53,23 @@ final class BatchReads {
             int item = remaining.removeFirst();
             long millis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
             if (millis > 0) {
-                calls.read(ReadRequest.linearizable(items.get(item).key()), millis, outcome -> {
-                    response.read(item, outcome);
-                    next();
-                });
+                calls.read(
+                        ReadRequest.linearizable(items.get(item).key()), millis, outcome -> onOutcome(item, outcome));
                 return;
             }
             response.read(item, TIMED_OUT);
+        }
+    }
+
+    private void onOutcome(int item, ReadOutcome outcome) {
+        if (outcome instanceof ReadOutcome.Missing) {
+            hints.keyNotFound(items.get(item).key(), rejection -> {
+                response.notRead(item, rejection);
+                next();
+            });
+        } else {
+            response.read(item, outcome);
+            next();
         }
     }
 }

@@ -51,6 +51,10 @@ final class BatchResponse {
                 });
     }
 
+    void notRead(int item, ProblemException rejection) {
+        complete(item, notRead(items.get(item).key(), rejection));
+    }
+
     private Consumer<JsonGenerator> found(Bytes key, Record record) {
         int length = record.value().bytes().length();
         if (valueBytes + length > MAX_VALUE_BYTES) {
@@ -98,7 +102,7 @@ final class BatchResponse {
     private static void applied(JsonGenerator json, Command command, Outcome.Applied applied) {
         int status = command instanceof Command.Delete ? 204 : applied.existed() ? 200 : 201;
         json.writeNumberProperty("status", status);
-        ResponseJson.bytes(json, "key", command.key());
+        ResponseJson.key(json, command.key());
         json.writeStringProperty("outcome", Problems.APPLIED);
         json.writeStringProperty("revision", applied.revision().toString());
         json.writeBooleanProperty("existed", applied.existed());
@@ -120,7 +124,7 @@ final class BatchResponse {
     }
 
     private static void problem(JsonGenerator json, Bytes key, ProblemException rejection, String outcome) {
-        ResponseJson.bytes(json, "key", key);
+        ResponseJson.key(json, key);
         Problems.write(json, rejection, outcome);
     }
 
@@ -138,7 +142,7 @@ final class BatchResponse {
             WriteResponses.reject(exchange, outcome, json -> {
                 if (outcome instanceof Outcome.ConditionFailed failed) {
                     json.writeNumberProperty("item", failed.item());
-                    ResponseJson.bytes(json, "key", commands.get(failed.item()).key());
+                    ResponseJson.key(json, commands.get(failed.item()).key());
                 }
             });
             return;
@@ -170,7 +174,7 @@ final class BatchResponse {
         if (result.found().isPresent()) {
             Representations.writeRecord(json, key, result.found().get());
         } else {
-            ResponseJson.bytes(json, "key", key);
+            ResponseJson.key(json, key);
             result.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
         }
         json.writeBooleanProperty("existed", result.existed());

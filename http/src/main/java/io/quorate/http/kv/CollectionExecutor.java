@@ -5,10 +5,11 @@ import io.quorate.api.Limits;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ValueForm;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -43,6 +44,9 @@ public final class CollectionExecutor {
     static final long MAX_ELEMENTS_BYTES =
             Math.max(MAX_JSON_BYTES, HeapLimits.AFFORDABLE_VALUE_BYTES * 4 / 3 + PAGE_BYTES);
 
+    /** The largest body that any request for keys may have. */
+    public static final long MAX_BODY_BYTES = Math.max(MAX_IN_FLIGHT_BYTES, MAX_ELEMENTS_BYTES);
+
     final WorkerService service;
     final HttpSettings settings;
     private long inFlightBytes;
@@ -50,6 +54,10 @@ public final class CollectionExecutor {
     public CollectionExecutor(WorkerService service, HttpSettings settings) {
         this.service = service;
         this.settings = settings;
+    }
+
+    public WorkerCalls calls(Exchange exchange) {
+        return new WorkerCalls(service, settings, exchange);
     }
 
     Partitioning partitioning() {
@@ -125,11 +133,14 @@ public final class CollectionExecutor {
         if (!(writes
                 ? exchange.permissions().canWrite(key)
                 : exchange.permissions().canRead(key))) {
-            throw ProblemException.of(settings.access().deny(exchange.caller(), (writes ? "write " : "read ") + key));
+            throw ProblemException.of(settings.access()
+                    .deny(
+                            exchange.caller(),
+                            (writes ? "write " : "read ") + service.numbering().describe(key)));
         }
         send(
                 exchange,
-                batch(key, 0, writes, atomicCommands),
+                batch(key, Database.SHARDED, writes, atomicCommands),
                 valueBytes,
                 error -> problem(key, writes, error),
                 respond);
@@ -138,23 +149,23 @@ public final class CollectionExecutor {
     /** Runs a read in a database of one partition. The leader decides which keys the user may see. */
     public void read(
             Exchange exchange,
-            int database,
+            Database database,
             AtomicCommand command,
             Function<String, ProblemException> problem,
             Consumer<Reply> respond) {
         send(
                 exchange,
-                batch(Databases.prefix(database), database, false, List.of(command)),
+                batch(database.prefix(), database, false, List.of(command)),
                 0,
                 problem,
                 replies -> respond.accept(replies.getFirst()));
     }
 
-    private RedisBatch batch(Bytes key, int database, boolean writes, List<AtomicCommand> atomicCommands) {
+    private RedisBatch batch(Bytes key, Database database, boolean writes, List<AtomicCommand> atomicCommands) {
         return new RedisBatch(
                 partitioning().of(key),
                 service.map().partitions(),
-                database,
+                database.code(),
                 settings.maxValueBytes(),
                 writes,
                 atomicCommands);
@@ -218,7 +229,7 @@ public final class CollectionExecutor {
             case "MISCONF" -> ProblemException.of(Problem.DISK_FULL, detail);
             case DocumentCommands.BAD_REQUEST -> ProblemException.badRequest(detail);
             case "WRONGTYPE" ->
-                ProblemException.badRequest("Key '" + key
+                ProblemException.badRequest("Key '" + Key.text(key)
                         + "' holds a string or a JSON document, not a collection. Read it with GET /kv/{key}.");
             default -> {
                 Problem ofWrite = error.contains(" at most ")

@@ -8,6 +8,7 @@ import io.quorate.api.json.ElementJson;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
+import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.Cursors;
 import io.quorate.http.message.KvHeaders;
@@ -22,16 +23,16 @@ import java.util.List;
 
 /** {@code GET} and {@code HEAD} of {@code /collections/{key}}: one page of a Redis collection, read at the leader. */
 public final class CollectionReads {
-    public static final List<String> PARAMETERS = List.of("cursor", "limit");
+    public static final List<String> PARAMETERS = RequestKeys.parametersWith("cursor", "limit");
     private static final int DEFAULT_LIMIT = 1_000;
     private static final int TRUNCATED_BYTES = 4 << 10;
 
     private CollectionReads() {}
 
     public static void handle(Exchange exchange, CollectionExecutor executor) {
-        Bytes key = RequestKeys.of(exchange.path(), CollectionWrites.PREFIX);
-
-        Query query = exchange.query(PARAMETERS);
+        RequestKeys keys = executor.calls(exchange).keys(PARAMETERS);
+        Bytes key = keys.inPath(exchange.path(), CollectionWrites.PREFIX);
+        Query query = keys.query();
         Cursors.Snapshot snapshot = Cursors.Snapshot.of(query.text("cursor"));
         String cursor = snapshot.position().orElse("0");
         if (!cursor.matches("\\d{1,18}")) {
@@ -42,9 +43,10 @@ public final class CollectionReads {
         Arguments command = snapshot.id().isEmpty() ? page : CopyCommandsV1.at(snapshot.id(), page);
         Runnable read = () -> executor.run(exchange, key, false, 0, List.of(command), replies -> {
             if (replies.getFirst() instanceof Reply.Null) {
-                throw ProblemException.keyNotFound(key);
+                new DatabaseHints(executor.calls(exchange), keys.isDefault()).keyNotFound(key, exchange::reject);
+            } else {
+                respond(exchange, key, TransferCommands.page(replies.getFirst()), snapshot, executor);
             }
-            respond(exchange, key, TransferCommands.page(replies.getFirst()), snapshot, executor);
         });
         if (snapshot.isNew()) {
             Arguments open = CopyCommandsV1.snapshot(snapshot.id(), key, Cursors.Snapshot.COLLECTION_IDLE_MILLIS);
@@ -78,7 +80,7 @@ public final class CollectionReads {
             exchange.with(KvHeaders.TTL, KvReads.remainingTtl(page.expiresMillis()));
         }
         executor.respond(exchange, elements.stream().mapToLong(Element::bytes).sum(), json -> {
-            ResponseJson.bytes(json, "key", key);
+            ResponseJson.key(json, key);
             json.writeStringProperty("type", page.type());
             json.writeNumberProperty("length", page.length());
             json.writeStringProperty("revision", page.revision().toString());

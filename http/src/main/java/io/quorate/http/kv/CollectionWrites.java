@@ -11,9 +11,9 @@ import io.quorate.api.Revision;
 import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
@@ -37,14 +37,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * {@code PUT /collections/{key}}: replaces a key with a collection. A large one is sent in numbered parts, which are
- * assembled under {@link StagingKeys} and take the key's place with the last part.
+ * assembled under {@linkplain InternalRecord#upload staging keys} and take the key's place with the last part.
  */
 public record CollectionWrites(CollectionExecutor executor) {
 
     public static final String PREFIX = "/collections/";
     public static final List<String> PARAMETERS =
-            List.of(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
-    public static final List<String> EDIT_PARAMETERS = List.of("index");
+            RequestKeys.parametersWith(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
+    public static final List<String> EDIT_PARAMETERS = RequestKeys.parametersWith("index");
     private static final int MAX_PARTS = 999_999_999;
 
     /** Limits the time for which one request occupies the leader. */
@@ -54,10 +54,10 @@ public record CollectionWrites(CollectionExecutor executor) {
             + " elements of one collection, such as {\"field\":\"a\",\"value\":\"1\"} for a hash.";
 
     public void handle(Exchange exchange) {
-        Bytes key = RequestKeys.of(exchange.path(), PREFIX);
-
+        RequestKeys keys = executor.calls(exchange).keys(PARAMETERS);
+        Bytes key = keys.inPath(exchange.path(), PREFIX);
         exchange.requireJson();
-        Query query = exchange.query(PARAMETERS);
+        Query query = keys.query();
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
         if (!(parameters.idempotency() instanceof Idempotency.None)) {
             throw ProblemException.badRequest("A collection takes no idempotency key or session. Use a condition.");
@@ -83,10 +83,10 @@ public record CollectionWrites(CollectionExecutor executor) {
 
     /** {@code POST}: removes the first element of the body, or replaces it with the second. */
     public void edit(Exchange exchange) {
-        Bytes key = RequestKeys.of(exchange.path(), PREFIX);
-
+        RequestKeys keys = executor.calls(exchange).keys(EDIT_PARAMETERS);
+        Bytes key = keys.inPath(exchange.path(), PREFIX);
         exchange.requireJson();
-        int index = exchange.query(EDIT_PARAMETERS).number("index", 0, MAX_PARTS, 0);
+        int index = keys.query().number("index", 0, MAX_PARTS, 0);
         if (!exchange.headers(List.of("If-Match", "If-None-Match", "Idempotency-Key"))
                 .isEmpty()) {
             throw ProblemException.badRequest(
@@ -142,7 +142,7 @@ public record CollectionWrites(CollectionExecutor executor) {
                 .filter(id -> id.matches("\\p{XDigit}{16}"))
                 .orElseThrow(() -> ProblemException.badRequest(
                         "part and more require upload: 16 random hexadecimal digits, the same for all parts."));
-        return StagingKeys.of(key, HexFormat.fromHexDigitsToLong(upload), parts, executor.partitioning());
+        return InternalRecord.upload(key, HexFormat.fromHexDigitsToLong(upload), parts, executor.partitioning());
     }
 
     private List<Element> elements(Bytes body, int part, int max) {

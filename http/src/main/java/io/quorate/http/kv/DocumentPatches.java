@@ -11,6 +11,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import io.quorate.redis.transfer.DocumentCommands;
 import io.quorate.redis.transfer.TransferCommands;
@@ -21,8 +22,10 @@ import java.util.Optional;
 /** {@code PATCH /kv/{key}} with a JSON merge patch (RFC 7396), which the leader applies to a document. */
 record DocumentPatches(CollectionExecutor executor) {
 
-    void handle(Exchange exchange, Bytes key) {
-        WriteParameters parameters = WriteParameters.of(exchange, exchange.query(List.of()), false);
+    void handle(Exchange exchange) {
+        RequestKeys keys = executor.calls(exchange).keys(RequestKeys.parametersWith());
+        Bytes key = keys.inPath(exchange.path(), KvHandler.PREFIX);
+        WriteParameters parameters = WriteParameters.of(exchange, keys.query(), false);
         if (!(parameters.idempotency() instanceof Idempotency.None)) {
             throw ProblemException.badRequest("A merge patch takes no idempotency key or session. Use a condition.");
         }
@@ -53,7 +56,7 @@ record DocumentPatches(CollectionExecutor executor) {
         revision.ifPresent(known -> exchange.with(KvHeaders.REVISION, known).with(HttpHeaders.ETAG, '"' + known + '"'));
         exchange.with(KvHeaders.OUTCOME, Problems.APPLIED)
                 .json(replies.getFirst().equals(Reply.ONE) ? 200 : 201, json -> {
-                    ResponseJson.bytes(json, "key", key);
+                    ResponseJson.key(json, key);
                     revision.ifPresent(known -> json.writeStringProperty("revision", known));
                 });
     }

@@ -9,9 +9,9 @@ import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.port.WorkerService;
+import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
-import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
@@ -36,7 +36,13 @@ public final class KvHandler {
     private static final int MAX_INLINE_DOCUMENT_BYTES = 256 << 10;
 
     private static final List<String> PUT_PARAMETERS =
-            List.of("raw", WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN);
+            RequestKeys.parametersWith("raw", WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN);
+    private static final List<String> DELETE_PARAMETERS =
+            RequestKeys.parametersWith(WriteParameters.W, WriteParameters.EXPLAIN);
+    private static final List<String> ADD_PARAMETERS =
+            RequestKeys.parametersWith("add", WriteParameters.W, WriteParameters.EXPLAIN);
+    private static final List<String> EXPIRE_PARAMETERS =
+            RequestKeys.parametersWith(WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN);
 
     private final KvReads reads;
     private final CollectionExecutor executor;
@@ -50,13 +56,10 @@ public final class KvHandler {
         reads.handle(exchange);
     }
 
-    static Bytes key(Exchange exchange) {
-        return RequestKeys.of(exchange.path(), PREFIX);
-    }
-
     public void put(Exchange exchange) {
-        Bytes key = key(exchange);
-        Query query = exchange.query(PUT_PARAMETERS);
+        RequestKeys keys = executor.calls(exchange).keys(PUT_PARAMETERS);
+        Bytes key = keys.inPath(exchange.path(), PREFIX);
+        Query query = keys.query();
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
         Representations.BodyFormat bodyFormat = Representations.bodyFormat(exchange, query.flag("raw"));
         int maxBytes = executor.maxValueBytes();
@@ -82,8 +85,9 @@ public final class KvHandler {
     }
 
     public void delete(Exchange exchange) {
-        Bytes key = key(exchange);
-        Query query = exchange.query(List.of(WriteParameters.W, WriteParameters.EXPLAIN));
+        RequestKeys keys = executor.calls(exchange).keys(DELETE_PARAMETERS);
+        Bytes key = keys.inPath(exchange.path(), PREFIX);
+        Query query = keys.query();
         WriteParameters parameters = WriteParameters.of(exchange, query, false);
         write(
                 exchange,
@@ -92,8 +96,9 @@ public final class KvHandler {
     }
 
     public void add(Exchange exchange) {
-        Bytes key = key(exchange);
-        Query query = exchange.query(List.of("add", WriteParameters.W, WriteParameters.EXPLAIN));
+        RequestKeys keys = executor.calls(exchange).keys(ADD_PARAMETERS);
+        Bytes key = keys.inPath(exchange.path(), PREFIX);
+        Query query = keys.query();
         long amount = amount(query);
         WriteParameters parameters = WriteParameters.of(exchange, query, false);
         write(
@@ -114,15 +119,16 @@ public final class KvHandler {
 
     public void patch(Exchange exchange) {
         if (MediaTypes.isMergePatch(exchange.header(HttpHeaders.CONTENT_TYPE))) {
-            new DocumentPatches(executor).handle(exchange, key(exchange));
+            new DocumentPatches(executor).handle(exchange);
         } else {
             expire(exchange);
         }
     }
 
     private void expire(Exchange exchange) {
-        Bytes key = key(exchange);
-        Query query = exchange.query(List.of(WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN));
+        RequestKeys keys = executor.calls(exchange).keys(EXPIRE_PARAMETERS);
+        Bytes key = keys.inPath(exchange.path(), PREFIX);
+        Query query = keys.query();
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
         Lifetime ttl = parameters
                 .ttl()
@@ -131,11 +137,11 @@ public final class KvHandler {
                                 + " remove the TTL. To change a JSON document, send Content-Type: "
                                 + MediaTypes.MERGE_PATCH + "."));
         WriteRequest request = parameters.request(new Command.Retime(key, ttl, parameters.condition()));
-        write(exchange, request, outcome -> WriteResponses.expire(exchange, request, outcome));
+        var hints = new DatabaseHints(executor.calls(exchange), keys.isDefault());
+        write(exchange, request, outcome -> WriteResponses.expire(exchange, request, outcome, hints));
     }
 
     private void write(Exchange exchange, WriteRequest request, Consumer<Outcome> respond) {
-        new WorkerCalls(executor.service, executor.settings, exchange)
-                .write(request, TooFewAcks.checked(request, few -> few.respond(exchange), respond));
+        executor.calls(exchange).write(request, TooFewAcks.checked(request, few -> few.respond(exchange), respond));
     }
 }

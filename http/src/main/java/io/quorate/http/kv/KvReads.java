@@ -11,6 +11,7 @@ import io.quorate.api.ReadRequest;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.EntityTags;
 import io.quorate.http.message.KvHeaders;
@@ -18,6 +19,7 @@ import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
 import io.quorate.http.message.Query;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.platform.fault.InjectedFaults;
 import io.quorate.redis.transfer.DocumentCommands;
 import io.quorate.redis.transfer.TransferCommands;
@@ -39,6 +41,7 @@ record KvReads(CollectionExecutor executor) {
      */
     private record Read(
             Exchange exchange,
+            RequestKeys keys,
             ReadRequest request,
             Condition condition,
             Optional<Bytes> path,
@@ -66,12 +69,13 @@ record KvReads(CollectionExecutor executor) {
     }
 
     void handle(Exchange exchange) {
-        Bytes key = KvHandler.key(exchange);
-        Query query = exchange.query(ReadParameters.PARAMETERS);
+        RequestKeys keys = executor.calls(exchange).keys(ReadParameters.PARAMETERS);
+        Bytes key = keys.inPath(exchange.path(), KvHandler.PREFIX);
+        Query query = keys.query();
         ReadRequest request = ReadParameters.of(key, query);
         boolean explain = query.flag(WriteParameters.EXPLAIN);
         Condition condition = EntityTags.required(exchange.list(HttpHeaders.IF_MATCH));
-        Read read = new Read(exchange, request, condition, query.bytes(ReadParameters.PATH), trace(key, explain));
+        Read read = new Read(exchange, keys, request, condition, query.bytes(ReadParameters.PATH), trace(key, explain));
         executor.service
                 .as(exchange.caller())
                 .read(
@@ -140,10 +144,11 @@ record KvReads(CollectionExecutor executor) {
             }
             case ReadOutcome.Missing(Served served) -> {
                 served(exchange, served);
-                exchange.reject(
-                        ProblemException.keyNotFound(read.request().key()),
-                        Problems.NOT_APPLIED,
-                        read.explanation(served));
+                new DatabaseHints(executor.calls(exchange), read.keys().isDefault())
+                        .keyNotFound(
+                                read.request().key(),
+                                rejection ->
+                                        exchange.reject(rejection, Problems.NOT_APPLIED, read.explanation(served)));
             }
             case ReadOutcome.NotServed(Problem problem, String detail) ->
                 exchange.reject(ProblemException.of(problem, detail));

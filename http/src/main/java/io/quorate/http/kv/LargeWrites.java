@@ -9,8 +9,8 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.wire.ItemResultsV1;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.ProblemException;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 
 /**
  * {@code PUT /kv/{key}} with a value of more than {@link Limits#MAX_VALUE_BYTES} (ADR 54). A long request stores the value
- * under one of the {@link StagingKeys}. An ordinary atomic write then moves its root to the key, so that conditions,
+ * under a {@linkplain InternalRecord#upload staging key}. An ordinary atomic write then moves its root to the key, so that conditions,
  * idempotency and acknowledgements are those of any other write.
  */
 record LargeWrites(CollectionExecutor executor) {
@@ -36,7 +36,7 @@ record LargeWrites(CollectionExecutor executor) {
         Value value = put.value();
         // Each attempt has another root, so a checksum stands for the value when a retry is recognized.
         WriteRequest named = parameters.request(with(put, new Value(checksum, value.contentType(), value.form())));
-        Bytes staging = StagingKeys.of(key, ThreadLocalRandom.current().nextLong(), 1, executor.partitioning());
+        Bytes staging = InternalRecord.upload(key, ThreadLocalRandom.current().nextLong(), 1, executor.partitioning());
         executor.run(
                 exchange,
                 key,

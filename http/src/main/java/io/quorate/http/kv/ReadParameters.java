@@ -8,6 +8,7 @@ import io.quorate.api.ReadRequest;
 import io.quorate.api.Revision;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
+import io.quorate.http.message.RequestKeys;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ final class ReadParameters {
 
     static final String PATH = "path";
     static final List<String> PARAMETERS =
-            List.of(CONSISTENCY, MAX_STALENESS, MIN_REVISION, PATH, WriteParameters.EXPLAIN);
+            RequestKeys.parametersWith(CONSISTENCY, MAX_STALENESS, MIN_REVISION, PATH, WriteParameters.EXPLAIN);
 
     private ReadParameters() {}
 

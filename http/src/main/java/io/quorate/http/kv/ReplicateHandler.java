@@ -12,7 +12,6 @@ import io.quorate.platform.text.JsonDocuments;
 import io.quorate.platform.text.MalformedJsonException;
 import io.quorate.platform.text.TextDecoding;
 import java.io.IOException;
-import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
@@ -31,8 +30,7 @@ public final class ReplicateHandler {
     public static void handle(WorkerCalls calls) {
         Exchange exchange = calls.exchange();
         exchange.requireJson();
-        exchange.query(List.of());
-        Bytes key = RequestKeys.of(exchange.path(), PREFIX);
+        Bytes key = calls.keys(RequestKeys.parametersWith()).inPath(exchange.path(), PREFIX);
         int maxValueBytes = calls.settings().maxSmallValueBytes();
         exchange.readBody(
                 calls.settings().maxJsonBodyBytes(),

@@ -7,6 +7,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.CommandException;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.KvHeaders;
@@ -123,7 +124,7 @@ public final class Representations {
     }
 
     static void write(JsonGenerator json, Bytes key, Record record) {
-        ResponseJson.bytes(json, "key", key);
+        ResponseJson.key(json, key);
         Bytes bytes = record.value().bytes();
         if (bytes.length() > Limits.MAX_VALUE_BYTES && hasControlCharacters(bytes)) {
             // Escaping could make it six times as long.
@@ -166,7 +167,7 @@ public final class Representations {
     /** Returns the error for reading the value as a string; empty unless it is the summary of a collection. */
     static Optional<ProblemException> wrongType(Bytes key, Value value) {
         return CollectionSummary.of(value)
-                .map(summary -> ProblemException.badRequest("Key '" + key + "' holds a "
+                .map(summary -> ProblemException.badRequest("Key '" + Key.text(key) + "' holds a "
                         + (summary.isChunked()
                                 ? summary.type() + " of " + summary.length()
                                         + " bytes in chunks, which this response cannot contain. GET"

@@ -11,7 +11,6 @@ import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
 import io.quorate.http.message.RequestKeys;
-import java.util.List;
 
 /** {@code POST /sessions?key={key}}: opens a write session on the key's partition. */
 public final class SessionHandler {
@@ -21,10 +20,10 @@ public final class SessionHandler {
 
     public static void handle(WorkerCalls calls) {
         Exchange exchange = calls.exchange();
-        Bytes key = exchange.query(List.of(KEY))
+        RequestKeys keys = calls.keys(RequestKeys.parametersWith(KEY));
+        Bytes key = keys.query()
                 .bytes(KEY)
-                .filter(given -> !given.isEmpty())
-                .map(RequestKeys::checked)
+                .map(keys::inUrl)
                 .orElseThrow(() ->
                         ProblemException.badRequest("A session belongs to one partition. Specify any of its keys, as in"
                                 + " /sessions?key=mykey."));

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Value;
 import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
-import io.quorate.http.message.RequestKeys;
 import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 
@@ -70,7 +69,6 @@ final class ValueMembers {
         if (base64.isMissingNode() && !text.isString()) {
             throw ProblemException.badRequest("key must be a string.");
         }
-        return RequestKeys.checked(
-                base64.isMissingNode() ? Bytes.utf8(text("The key", text)) : bytes("keyBase64", base64));
+        return base64.isMissingNode() ? Bytes.utf8(text("The key", text)) : bytes("keyBase64", base64);
     }
 }

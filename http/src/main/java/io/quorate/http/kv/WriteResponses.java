@@ -7,6 +7,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
+import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
@@ -31,10 +32,10 @@ final class WriteResponses {
     }
 
     /** Responds to a TTL change. A missing key gives 404, or 412 if the client sent a condition. */
-    static void expire(Exchange exchange, WriteRequest request, Outcome outcome) {
+    static void expire(Exchange exchange, WriteRequest request, Outcome outcome, DatabaseHints hints) {
         if (outcome instanceof Outcome.ConditionFailed failed && isMiss(request.command(), failed)) {
             exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
-            exchange.reject(ProblemException.keyNotFound(request.key()));
+            hints.keyNotFound(request.key(), exchange::reject);
         } else {
             put(exchange, request.key(), outcome);
         }
@@ -61,7 +62,7 @@ final class WriteResponses {
     static void replicate(Exchange exchange, Bytes key, Outcome outcome) {
         if (outcome instanceof Outcome.ConditionFailed failed) {
             exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED).json(200, json -> {
-                ResponseJson.bytes(json, "key", key);
+                ResponseJson.key(json, key);
                 json.writeStringProperty("revision", failed.current().toString());
                 json.writeBooleanProperty("written", false);
                 json.writeStringProperty("detail", "The local record is at least as recent and was retained.");
@@ -78,7 +79,7 @@ final class WriteResponses {
 
     private static Bytes written(Bytes key, Outcome.Applied applied) {
         return ResponseJson.object(json -> {
-            ResponseJson.bytes(json, "key", key);
+            ResponseJson.key(json, key);
             json.writeStringProperty("revision", applied.revision().toString());
             applied.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
             writeAcks(json, applied);

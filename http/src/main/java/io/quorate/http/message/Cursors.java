@@ -8,6 +8,8 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.Revision;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.collection.BytePacker;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
@@ -20,53 +22,72 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Pagination cursors, in URL-safe Base64. */
 public final class Cursors {
-    private static final byte VERSION = 1;
-    private static final int MAX_BYTES = 1 + Limits.MAX_KEY_BYTES + 1;
+    private static final byte SHARDED = 1;
+    private static final byte UNSHARDED = 2;
 
     private Cursors() {}
 
-    /** Encodes a {@code /kv} cursor: a version byte, then the inclusive lower bound of the next page. */
-    public static String ofNext(Bytes next) {
-        byte[] cursor = new byte[1 + next.length()];
-        cursor[0] = VERSION;
-        next.copyTo(cursor, 1);
-        return encode(Bytes.wrap(cursor));
+    /**
+     * Encodes a {@code /kv} cursor, which is the inclusive lower bound of the next page.
+     *
+     * <pre>cursor = (1 | 2 databaseCode:u8) positionAmongNames</pre>
+     */
+    public static String ofNext(Bytes stored) {
+        Database database = Database.of(stored);
+        byte[] head = database.isSharded() ? new byte[] {SHARDED} : new byte[] {UNSHARDED, (byte) database.code()};
+        return encode(BytePacker.join(List.of(Bytes.wrap(head), database.namePrefix(stored))));
     }
 
     /** Returns the inclusive lower bound of the requested page; empty for the first page. */
     public static Bytes next(Optional<String> text) {
-        return read(text, cursor -> !cursor.isEmpty() && cursor.at(0) == VERSION && cursor.length() <= MAX_BYTES)
-                .map(cursor -> cursor.slice(1, cursor.length()))
-                .orElse(Bytes.EMPTY);
+        return text.map(Cursors::decode).map(Cursors::position).orElse(Bytes.EMPTY);
+    }
+
+    private static Bytes position(Bytes cursor) {
+        int head = cursor.isEmpty() ? 0 : cursor.at(0);
+        if ((head != SHARDED && head != UNSHARDED) || cursor.length() < head) {
+            throw invalid();
+        }
+        Database database = Database.ALL.get(head == SHARDED ? 0 : Byte.toUnsignedInt(cursor.at(1)));
+        return limited(database.storedPrefix(cursor.slice(head, cursor.length())), Limits.MAX_KEY_BYTES + 1);
+    }
+
+    /** Encodes a {@code /keys} cursor, which is the last key of the page. */
+    public static String ofLast(Bytes storedKey) {
+        return encode(Database.of(storedKey).namePrefix(storedKey));
     }
 
     /** Returns the last key of the previous page; empty for the first page. */
-    public static Optional<Bytes> last(Query query) {
-        return read(query.text("cursor"), cursor -> cursor.length() <= Limits.MAX_KEY_BYTES);
+    public static Optional<Bytes> last(Query query, Database database) {
+        return query.text("cursor").map(text -> limited(database.storedPrefix(decode(text)), Limits.MAX_KEY_BYTES));
     }
 
-    /** Encodes a cursor. That of {@code /keys} is simply the last key of the page. */
-    public static String encode(Bytes cursor) {
+    private static String encode(Bytes cursor) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(cursor.toArray());
     }
 
-    private static Optional<Bytes> read(Optional<String> text, Predicate<Bytes> isValid) {
+    private static Bytes decode(String text) {
         try {
-            Optional<Bytes> cursor =
-                    text.map(given -> Bytes.wrap(Base64.getUrlDecoder().decode(given)));
-            if (cursor.stream().allMatch(isValid)) {
-                return cursor;
-            }
+            return Bytes.wrap(Base64.getUrlDecoder().decode(text));
         } catch (IllegalArgumentException malformed) {
-            // Rejected below.
+            throw invalid();
         }
-        throw ProblemException.badRequest("Invalid cursor. Restart the listing without a cursor.");
+    }
+
+    private static Bytes limited(Bytes position, int maxBytes) {
+        if (position.length() > maxBytes) {
+            throw invalid();
+        }
+        return position;
+    }
+
+    private static ProblemException invalid() {
+        return ProblemException.badRequest("Invalid cursor. Restart the listing without a cursor.");
     }
 
     /**

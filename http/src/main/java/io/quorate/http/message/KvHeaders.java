@@ -41,5 +41,8 @@ public final class KvHeaders {
     /** A write's session and sequence number. */
     public static final CharSequence SESSION = HttpHeaders.createOptimized("Quorate-Session");
 
+    /** The method of a request whose target is in the body. */
+    public static final String METHOD = "Quorate-Method";
+
     private KvHeaders() {}
 }

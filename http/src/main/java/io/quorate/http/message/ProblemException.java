@@ -3,6 +3,7 @@ package io.quorate.http.message;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.access.Denial;
+import io.quorate.core.key.Key;
 import io.quorate.core.port.AccessService.AuthResult;
 
 /** Rejects a request. Thrown during validation; {@code Exchange#guarded} turns it into a problem response. */
@@ -27,13 +28,17 @@ public final class ProblemException extends RuntimeException {
         return of(Problem.BAD_REQUEST, detail);
     }
 
-    public static ProblemException keyNotFound(Bytes key) {
-        return of(Problem.KEY_NOT_FOUND, "Key '" + key + "' does not exist.");
+    public static ProblemException keyNotFound(Bytes storedKey) {
+        return of(Problem.KEY_NOT_FOUND, "Key '" + Key.text(storedKey) + "' does not exist.");
     }
 
     /** For requests that need the number of partitions before the worker has received the map. */
     public static ProblemException withoutMap() {
         return of(Problem.NOT_READY, "This worker has not received the partition map yet.");
+    }
+
+    public static ProblemException withoutNumbering() {
+        return of(Problem.NOT_READY, "This worker has not learned from a controller yet which database is sharded.");
     }
 
     public static ProblemException of(Denial rejection) {

@@ -1,15 +1,19 @@
 package io.quorate.http.message;
 
 import io.quorate.api.Bytes;
+import io.quorate.platform.text.Urls;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The query parameters of a request. Unknown and duplicate parameters are rejected. */
 public final class Query {
     private static final Query EMPTY = new Query(Map.of());
+    private static final Pattern INTEGER = Pattern.compile("\\d{1,9}");
 
     private final Map<String, Bytes> parameters;
 
@@ -79,7 +83,7 @@ public final class Query {
         if (text.isEmpty()) {
             return defaultValue;
         }
-        if (text.get().matches("\\d{1,9}")) {
+        if (INTEGER.matcher(text.get()).matches()) {
             int value = Integer.parseInt(text.get());
             if (value >= min && value <= max) {
                 return value;
@@ -87,6 +91,14 @@ public final class Query {
         }
         throw ProblemException.badRequest("Parameter " + name + " must be an integer from " + min + " to " + max
                 + ", not '" + ProblemException.abbreviate(text.get()) + "'.");
+    }
+
+    /** Returns those of the named parameters that are present, after a question mark, for forwarding. */
+    public String encode(List<String> names) {
+        String given = names.stream()
+                .flatMap(name -> bytes(name).stream().map(value -> name + "=" + Urls.encode(value)))
+                .collect(Collectors.joining("&"));
+        return given.isEmpty() ? "" : "?" + given;
     }
 
     private static String text(Bytes bytes) {

@@ -1,6 +1,7 @@
 package io.quorate.http.message;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -36,6 +37,11 @@ public final class ResponseJson {
         } else {
             json.writeStringProperty(name + "Base64", Base64.getEncoder().encodeToString(bytes.toArray()));
         }
+    }
+
+    /** Writes the name in a stored key as the member {@code key}. */
+    public static void key(JsonGenerator json, Bytes storedKey) {
+        bytes(json, "key", Database.of(storedKey).name(storedKey));
     }
 
     /** Writes the value as a string, or null if it is absent. */

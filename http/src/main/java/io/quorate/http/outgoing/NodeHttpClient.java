@@ -3,6 +3,9 @@ package io.quorate.http.outgoing;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.DecoderException;
 import io.quorate.api.Bytes;
+import io.quorate.core.collection.BytePacker;
+import io.quorate.http.exchange.LongUrls;
+import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.platform.net.HttpAddress;
 import io.vertx.core.Future;
@@ -22,8 +25,10 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
@@ -83,6 +88,14 @@ public final class NodeHttpClient {
         public static Request get(String address, String target, Map<String, String> headers, long timeoutMillis) {
             return new Request("GET", address, target, headers, Bytes.EMPTY, timeoutMillis);
         }
+
+        /** Returns the same request in the form of {@link LongUrls}. */
+        private Request withTargetInBody() {
+            Map<String, String> all = new TreeMap<>(headers);
+            all.put(KvHeaders.METHOD, method);
+            Bytes both = BytePacker.join(List.of(Bytes.utf8(target + "\n"), body));
+            return new Request("POST", address, LongUrls.PATH, all, both, timeoutMillis);
+        }
     }
 
     public sealed interface Result {
@@ -119,7 +132,8 @@ public final class NodeHttpClient {
         record Lost(String detail) implements Result {}
     }
 
-    public void send(Request request, Consumer<Result> callback) {
+    public void send(Request given, Consumer<Result> callback) {
+        Request request = given.target().length() > LongUrls.MAX_PLAIN_CHARS ? given.withTargetInBody() : given;
         Optional<HttpAddress> address = HttpAddress.parse(request.address());
         if (closed || address.isEmpty()) {
             callback.accept(closed ? new Result.NotSent("this node is shutting down") : noAddress(request));

@@ -1,6 +1,8 @@
 package io.quorate.http.scan;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.port.WorkerService.KeyPage;
 import io.quorate.core.port.WorkerService.KeyQuery;
 import io.quorate.http.exchange.Exchange;
@@ -17,17 +19,30 @@ import tools.jackson.core.JsonGenerator;
 
 /** {@code /keys}: the parameters and responses for listing the keys stored on workers. */
 public final class KeyPages {
-    public static final List<String> PARAMETERS = List.of("prefix", "limit", "cursor");
+    public static final List<String> PARAMETERS = List.of(RequestKeys.DB, "prefix", "limit", "cursor");
     private static final int MAX_LIMIT = 10_000;
     private static final int DEFAULT_LIMIT = 1_000;
     private static final int MAX_PAGE_BYTES = 4 << 20;
 
+    private static final Bytes LATE_NAME = Bytes.wrap(new byte[] {-1, -1, -1, -1});
+
     private KeyPages() {}
 
-    public static KeyQuery query(Query query) {
-        Bytes prefix = RequestKeys.prefix(query);
+    public static KeyQuery query(Query query, KeyPrefix prefix) {
         int limit = query.number("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
-        return new KeyQuery(prefix, Cursors.last(query), limit);
+        return new KeyQuery(prefix.stored(), Cursors.last(query, prefix.database()), limit);
+    }
+
+    /** Returns the keys of a page that are in the selected database. The range of the sharded one encloses the others. */
+    public static KeyPage within(KeyPage page, KeyPrefix prefix) {
+        return new KeyPage(page.keys().stream().filter(prefix::contains).toList(), page.more());
+    }
+
+    /** Returns the query that continues near the end of a key's database, which is not the selected one. */
+    public static KeyQuery beyond(KeyQuery query, Bytes storedKey) {
+        Bytes nearEnd = Database.of(storedKey).storedPrefix(LATE_NAME);
+        boolean skips = !Database.of(storedKey).isSharded() && nearEnd.compareTo(storedKey) > 0;
+        return new KeyQuery(query.prefix(), Optional.of(skips ? nearEnd : storedKey), query.limit());
     }
 
     /**
@@ -44,7 +59,7 @@ public final class KeyPages {
             json.writeNumberProperty("count", truncated.keys().size());
             if (truncated.more()) {
                 json.writeStringProperty(
-                        "cursor", Cursors.encode(truncated.keys().getLast()));
+                        "cursor", Cursors.ofLast(truncated.keys().getLast()));
             }
             more.accept(json);
         });
@@ -76,12 +91,12 @@ public final class KeyPages {
     }
 
     private static void write(JsonGenerator json, Bytes key) {
-        Optional<String> text = key.asUtf8();
+        Optional<String> text = Database.of(key).name(key).asUtf8();
         if (text.isPresent()) {
             json.writeString(text.get());
         } else {
             json.writeStartObject();
-            ResponseJson.bytes(json, "key", key);
+            ResponseJson.key(json, key);
             json.writeEndObject();
         }
     }

@@ -8,10 +8,11 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.CountRequests;
 import io.quorate.core.scan.CountScan;
@@ -20,6 +21,7 @@ import io.quorate.core.scan.Delimiters;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.core.scan.OmittedValues;
 import io.quorate.core.scan.PartitionScans;
+import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.exchange.WorkerCalls;
@@ -35,14 +37,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
-/** {@code /kv}: lists, counts or deletes keys by prefix across the whole cluster. */
+/** {@code /kv}: lists, counts or deletes keys by prefix in a database, or lists and counts those of all. */
 public final class KvPrefixHandler {
     /** The maximum number of concurrent cluster-wide scans. */
     private static final int MAX_SCANS = 4;
@@ -50,12 +52,12 @@ public final class KvPrefixHandler {
     /** The same for listings of one partition, which need little memory. Each request for a lock makes one. */
     private static final int MAX_TAGGED_LISTINGS = 32;
 
-    /** The parameter that limits a listing or a count to the keys that a deletion of the prefix removes. */
-    private static final String ONE_DATABASE = "oneDatabase";
-
     public static final List<String> LIST_PARAMETERS =
-            List.of("prefix", "limit", "cursor", "values", "count", "delimiters", ONE_DATABASE);
-    public static final List<String> DELETE_PARAMETERS = List.of("prefix", "limit", "cursor", "confirm");
+            List.of(RequestKeys.DB, "prefix", "limit", "cursor", "values", "count", "delimiters");
+
+    public static final List<String> DELETE_PARAMETERS =
+            List.of(RequestKeys.DB, "prefix", "limit", "cursor", "confirm");
+
     /** The preference for a count that scans nothing, but may include expired keys. */
     public static final String APPROXIMATE = "approximate";
 
@@ -72,25 +74,58 @@ public final class KvPrefixHandler {
         this.settings = settings;
     }
 
-    public void list(Exchange exchange) {
-        Query query = exchange.query(LIST_PARAMETERS);
-        boolean withValues = query.flag("values");
-        if (query.flag("count")) {
-            count(exchange, query);
-        } else {
-            page(exchange, query, withValues);
+    /** A request, and the keys that it selects. */
+    private record Request(WorkerCalls calls, RequestKeys keys, KeyPrefix prefix) {
+        Exchange exchange() {
+            return calls.exchange();
+        }
+
+        Query query() {
+            return keys.query();
+        }
+
+        /** Passes on a hint if nothing was found from the first key on. */
+        void hint(boolean isEmpty, Consumer<Optional<String>> next) {
+            boolean isWanted =
+                    isEmpty && keys.isDefault() && query().text("cursor").isEmpty();
+            new DatabaseHints(calls, isWanted).ofPrefix(prefix, next);
+        }
+
+        void respond(boolean isEmpty, Consumer<JsonGenerator> members) {
+            hint(
+                    isEmpty,
+                    hint -> exchange().json(200, json -> {
+                        members.accept(json);
+                        hint.ifPresent(text -> json.writeStringProperty("hint", text));
+                    }));
         }
     }
 
-    private void page(Exchange exchange, Query query, boolean withValues) {
-        Bytes prefix = RequestKeys.prefix(query);
-        Cursors.Snapshot cursor = Cursors.Snapshot.of(query.text("cursor"));
-        Supplier<MergedScan> scans = scans(
-                query, cursor.position(), withValues ? ScanDetail.VALUES : ScanDetail.KEYS, query.flag(ONE_DATABASE));
-        if (!cursor.id().isEmpty()) {
-            pageOfSnapshot(exchange, query, cursor, scans);
+    public void list(Exchange exchange) {
+        var calls = new WorkerCalls(service, settings, exchange);
+        RequestKeys keys = calls.keys(LIST_PARAMETERS);
+        Request request = new Request(calls, keys, keys.prefixOrAll());
+        boolean withValues = keys.query().flag("values");
+        Cursors.Snapshot cursor = Cursors.Snapshot.of(keys.query().text("cursor"));
+        // The worker checks a scan only against the database of its prefix, and a read of a snapshot not at all.
+        if (keys.isAll() || !cursor.id().isEmpty()) {
+            calls.authorize("list", request.prefix());
+        }
+        if (keys.query().flag("count")) {
+            count(request);
             return;
         }
+        Supplier<MergedScan> scans =
+                scans(request, cursor.position(), withValues ? ScanDetail.VALUES : ScanDetail.KEYS);
+        if (cursor.id().isEmpty()) {
+            page(request, cursor, scans);
+        } else {
+            pageOfSnapshot(request, cursor, scans);
+        }
+    }
+
+    private void page(Request request, Cursors.Snapshot cursor, Supplier<MergedScan> scans) {
+        Bytes prefix = request.prefix().stored();
         int partitions = service.map().partitions();
         boolean isTagged = partitions > 0 && taggedListings < MAX_TAGGED_LISTINGS && Partitioning.hasHashTag(prefix);
         if (!isTagged) {
@@ -98,98 +133,101 @@ public final class KvPrefixHandler {
         }
         IntConsumer count = isTagged ? change -> taggedListings += change : change -> inFlight += change;
         count.accept(1);
-        long timeoutMillis = settings.requestTimeoutMillis();
-        var page = new AtomicPage(calls(exchange), service.map().partitioning(), prefix, scans, scan -> {
+        var page = new AtomicPage(request.calls(), service.map().partitioning(), prefix, scans, scan -> {
             count.accept(-1);
-            respond(exchange, query, cursor, scan);
+            respond(request, cursor, scan);
         });
-        page.start(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+        page.start(TimeUnit.MILLISECONDS.toNanos(settings.requestTimeoutMillis()));
     }
 
-    private void pageOfSnapshot(Exchange exchange, Query query, Cursors.Snapshot cursor, Supplier<MergedScan> scans) {
-        Bytes prefix = RequestKeys.prefix(query);
-        if (!exchange.permissions().canRead(prefix)) {
-            throw ProblemException.of(settings.access().deny(exchange.caller(), "list " + prefix));
-        }
-        if (!query.flag("values")) {
+    private void pageOfSnapshot(Request request, Cursors.Snapshot cursor, Supplier<MergedScan> scans) {
+        if (!request.query().flag("values")) {
             throw ProblemException.badRequest("A snapshot requires values=true.");
-        }
-        if (settings.access().auditsAllRequests()) {
-            settings.access().audit("asked", exchange.caller(), "list " + prefix, "served");
         }
         Partitioning partitioning = admitScan();
         if (cursor.isNew()) {
-            long timeoutMillis = settings.requestTimeoutMillis();
             inFlight++;
-            new AtomicSnapshot(calls(exchange), partitioning).take(prefix, timeoutMillis, (taken, scan) -> {
-                inFlight--;
-                respond(exchange, query, taken, scan);
-            });
+            new AtomicSnapshot(request.calls(), partitioning)
+                    .take(request.prefix().stored(), settings.requestTimeoutMillis(), (taken, scan) -> {
+                        inFlight--;
+                        respond(request, taken, scan);
+                    });
             return;
         }
         MergedScan scan = scans.get();
         run(
-                exchange,
+                request,
                 scan,
-                request -> cursor.request(request, partitioning.partitions()),
-                () -> respond(exchange, query, cursor, scan));
+                part -> cursor.request(part, partitioning.partitions()),
+                () -> respond(request, cursor, scan));
     }
 
-    private void count(Exchange exchange, Query query) {
+    private void count(Request request) {
         if (Stream.of("limit", "cursor", "delimiters")
-                .anyMatch(name -> query.text(name).isPresent())) {
+                .anyMatch(name -> request.query().text(name).isPresent())) {
             throw ProblemException.badRequest("count=true cannot be combined with limit, cursor or delimiters.");
         }
-        Bytes prefix = RequestKeys.prefix(query);
-        if (query.flag(ONE_DATABASE)) {
-            scannedCount(
-                    exchange,
-                    new CountScan(
-                            admitScan(), prefix, ScanDetail.KEYS, new DatabaseFilter(new KeyPrefix(prefix, false))));
-        } else if (String.valueOf(exchange.header("Prefer")).contains(APPROXIMATE)
-                && prefix.equals(Databases.prefix(Databases.of(prefix)))
+        if (String.valueOf(request.exchange().header("Prefer")).contains(APPROXIMATE)
+                && request.prefix().name().isEmpty()
                 && service.map().partitions() > 0) {
-            maintainedCount(exchange, prefix);
+            maintainedCount(request);
         } else {
-            scannedCount(exchange, new CountScan(admitScan(), prefix));
+            scannedCount(request);
         }
     }
 
-    /** Counts the whole cluster or a Redis database. HTTP shows a marker as a key. */
-    private void maintainedCount(Exchange exchange, Bytes prefix) {
+    private void maintainedCount(Request request) {
+        KeyPrefix prefix = request.prefix();
         List<ClientRequest.Count> requests = new ArrayList<>();
-        for (int partition : PartitionScans.partitionsWith(prefix, service.map().partitioning())) {
-            requests.add(new ClientRequest.Count(partition, Databases.of(prefix), false));
+        for (int partition :
+                PartitionScans.partitionsWith(prefix.stored(), service.map().partitioning())) {
+            requests.add(new ClientRequest.Count(partition, prefix.database().code(), false));
         }
-        CountRequests.send(requests, calls(exchange)::send, replies -> {
+        CountRequests.send(requests, request.calls()::send, replies -> {
             throwIfFailed(replies.failure());
             if (replies.counts().isEmpty()) {
-                scannedCount(exchange, new CountScan(admitScan(), prefix));
+                scannedCount(request);
                 return;
             }
             long keys = replies.counts().get().stream()
-                    .mapToLong(each -> each.keys() + (each.isMarked() ? 1 : 0))
+                    .filter(each -> prefix.covers(KeyPrefix.of(new Database(each.database()))))
+                    .mapToLong(each -> each.keys())
                     .sum();
-            exchange.json(200, json -> json.writeNumberProperty("count", keys));
+            request.respond(keys == 0, json -> json.writeNumberProperty("count", keys));
         });
     }
 
-    private void scannedCount(Exchange exchange, CountScan scan) {
-        run(exchange, scan, ClientRequest.Scan::new, () -> {
+    private void scannedCount(Request request) {
+        KeyPrefix prefix = request.prefix();
+        // A leader of release 0.6.0 counts an internal record at the start of each unsharded database.
+        boolean needsKeys = service.level() <= FeatureLevel.V0_6
+                && prefix.name().isEmpty()
+                && !prefix.equals(KeyPrefix.of(Database.SHARDED));
+        var scan = new CountScan(
+                admitScan(),
+                prefix.stored(),
+                needsKeys ? ScanDetail.KEYS : ScanDetail.COUNT,
+                new DatabaseFilter(prefix));
+        run(request, scan, ClientRequest.Scan::new, () -> {
             throwIfFailed(scan.failure());
-            exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE)
-                    .json(200, json -> json.writeNumberProperty("count", scan.count()));
+            request.exchange().with(KvHeaders.CONSISTENCY, LINEARIZABLE);
+            request.respond(scan.count() == 0, json -> json.writeNumberProperty("count", scan.count()));
         });
     }
 
-    private Supplier<MergedScan> scans(Query query, Optional<String> cursor, ScanDetail detail, boolean inOneDatabase) {
-        Bytes prefix = RequestKeys.prefix(query);
-        int limit = query.number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
+    private Supplier<MergedScan> scans(Request request, Optional<String> cursor, ScanDetail detail) {
+        KeyPrefix prefix = request.prefix();
+        int limit = request.query().number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
         Bytes from = Cursors.next(cursor);
-        Delimiters delimiters = delimiters(query);
-        UnaryOperator<ScanOutcome.Page> filter =
-                inOneDatabase ? new DatabaseFilter(new KeyPrefix(prefix, false)) : UnaryOperator.identity();
-        return () -> new MergedScan(service.map().partitioning(), prefix, from, limit, detail, delimiters, filter);
+        Delimiters delimiters = delimiters(request.query());
+        return () -> new MergedScan(
+                service.map().partitioning(),
+                prefix.stored(),
+                from,
+                limit,
+                detail,
+                delimiters,
+                new DatabaseFilter(prefix));
     }
 
     private static Delimiters delimiters(Query query) {
@@ -200,20 +238,26 @@ public final class KvPrefixHandler {
         return new Delimiters(characters);
     }
 
-    private static void respond(Exchange exchange, Query query, Cursors.Snapshot cursor, MergedScan scan) {
-        boolean withValues = query.flag("values");
+    private static void respond(Request request, Cursors.Snapshot cursor, MergedScan scan) {
+        boolean withValues = request.query().flag("values");
         if (scan.records().isEmpty()) {
             throwIfFailed(scan.failure());
         }
-        Delimiters delimiters = delimiters(query);
-        Bytes prefix = RequestKeys.prefix(query);
+        Delimiters delimiters = delimiters(request.query());
+        Bytes prefix = request.prefix().name();
         List<KeyedRecord> items = new ArrayList<>();
         List<Bytes> groups = new ArrayList<>();
-        scan.records()
-                .forEach(each ->
-                        delimiters.group(prefix, each.key()).ifPresentOrElse(groups::add, () -> items.add(each)));
-        exchange.with(KvHeaders.CONSISTENCY, LINEARIZABLE).json(200, json -> {
-            ResponseJson.objects(json, "items", items, each -> write(json, each, withValues));
+        for (KeyedRecord each : scan.records()) {
+            delimiters
+                    .group(prefix, Database.of(each.key()).name(each.key()))
+                    .ifPresentOrElse(groups::add, () -> items.add(each));
+        }
+        request.exchange().with(KvHeaders.CONSISTENCY, LINEARIZABLE);
+        request.respond(scan.records().isEmpty(), json -> {
+            ResponseJson.objects(json, "items", items, each -> {
+                request.keys().writeDatabase(json, each.key());
+                write(json, each, withValues);
+            });
             if (!delimiters.equals(Delimiters.NONE)) {
                 ResponseJson.objects(json, "prefixes", groups, group -> ResponseJson.bytes(json, "prefix", group));
             }
@@ -227,7 +271,7 @@ public final class KvPrefixHandler {
         if (withValue) {
             Representations.writeRecord(json, each.key(), each.record());
         } else {
-            ResponseJson.bytes(json, "key", each.key());
+            ResponseJson.key(json, each.key());
             Representations.writeVersion(json, each.record());
             Representations.writeSummary(json, each.record().value());
             OmittedValues.size(each.record().value()).ifPresent(size -> json.writeNumberProperty("size", size));
@@ -238,38 +282,40 @@ public final class KvPrefixHandler {
     }
 
     public void delete(Exchange exchange) {
-        Query query = exchange.query(DELETE_PARAMETERS);
+        var calls = new WorkerCalls(service, settings, exchange);
+        RequestKeys keys = calls.keys(DELETE_PARAMETERS);
+        Request request = new Request(calls, keys, keys.prefix());
+        Query query = keys.query();
         if (!query.text("confirm").equals(Optional.of("yes"))) {
             throw ProblemException.badRequest(
                     "This request deletes every key with the prefix. Add confirm=yes to proceed. Nothing"
                             + " was deleted.");
         }
-        Supplier<MergedScan> scans = scans(query, query.text("cursor"), ScanDetail.KEYS, true);
+        Supplier<MergedScan> scans = scans(request, query.text("cursor"), ScanDetail.KEYS);
         admitScan();
         MergedScan scan = scans.get();
-        run(
-                exchange,
-                scan,
-                ClientRequest.Scan::new,
-                () -> deleteAll(exchange, Cursors.next(query.text("cursor")), scan));
+        run(request, scan, ClientRequest.Scan::new, () -> deleteAll(request, scan));
     }
 
-    private void deleteAll(Exchange exchange, Bytes from, MergedScan scan) {
-        if (!exchange.isOpen()) {
+    private void deleteAll(Request request, MergedScan scan) {
+        if (!request.exchange().isOpen()) {
             return;
         }
         if (scan.records().isEmpty() && scan.failure().isPresent()) {
-            exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
+            request.exchange().with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
             throwIfFailed(scan.failure());
         }
-        inFlight++;
-        new PrefixDeletion(calls(exchange), from, scan.records(), scan.next(), () -> inFlight--).advance();
+        Bytes from = Cursors.next(request.query().text("cursor"));
+        request.hint(scan.records().isEmpty(), hint -> {
+            inFlight++;
+            new PrefixDeletion(request.calls(), from, scan.records(), scan.next(), hint, () -> inFlight--).advance();
+        });
     }
 
     private void run(
-            Exchange exchange, PartitionScans scans, Function<ScanRequest, ClientRequest> requests, Runnable onEnd) {
+            Request request, PartitionScans scans, Function<ScanRequest, ClientRequest> requests, Runnable onEnd) {
         inFlight++;
-        new ScanDriver(calls(exchange), scans, requests, () -> {
+        new ScanDriver(request.calls(), scans, requests, () -> {
                     inFlight--;
                     onEnd.run();
                 })
@@ -285,10 +331,6 @@ public final class KvPrefixHandler {
                     "This worker is already running " + MAX_SCANS + " cluster-wide scans. Retry later.");
         }
         return partitioning;
-    }
-
-    private WorkerCalls calls(Exchange exchange) {
-        return new WorkerCalls(service, settings, exchange);
     }
 
     private static void throwIfFailed(Optional<ScanOutcome.NotServed> failure) {

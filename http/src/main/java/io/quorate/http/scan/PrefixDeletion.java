@@ -28,6 +28,7 @@ final class PrefixDeletion {
     private final Deque<KeyedRecord> remaining;
     private final Bytes from;
     private final Optional<Bytes> next;
+    private final Optional<String> hint;
     private int inFlight;
     private boolean ended;
     private int deleted;
@@ -39,11 +40,18 @@ final class PrefixDeletion {
      * @param keys in ascending order
      * @param next the lower bound of the next page
      */
-    PrefixDeletion(WorkerCalls calls, Bytes from, List<KeyedRecord> keys, Optional<Bytes> next, Runnable onEnd) {
+    PrefixDeletion(
+            WorkerCalls calls,
+            Bytes from,
+            List<KeyedRecord> keys,
+            Optional<Bytes> next,
+            Optional<String> hint,
+            Runnable onEnd) {
         this.calls = calls;
         this.from = from;
         this.remaining = new ArrayDeque<>(keys);
         this.next = next;
+        this.hint = hint;
         this.onEnd = onEnd;
     }
 
@@ -90,6 +98,7 @@ final class PrefixDeletion {
             json.writeNumberProperty("unknown", unknown);
             resumeAt.ifPresent(cursor -> json.writeStringProperty("cursor", Cursors.ofNext(cursor)));
             failure.ifPresent(rejection -> json.writeStringProperty("detail", rejection.detail()));
+            hint.ifPresent(text -> json.writeStringProperty("hint", text));
         });
     }
 }

@@ -2,17 +2,17 @@ package io.quorate.http.search;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.Database;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.kv.CollectionExecutor;
 import io.quorate.http.message.ProblemException;
-import io.quorate.http.message.ResponseJson;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.redis.search.IndexCatalog;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /** {@code GET /indexes} and {@code POST /search}, in the Redis database that the parameter {@code db} names. */
 public final class SearchHandler {
-    public static final List<String> PARAMETERS = List.of("db");
+    public static final List<String> PARAMETERS = List.of(RequestKeys.DB);
 
     /** Fits a vector with the most dimensions. */
     public static final int MAX_BODY_BYTES = 1 << 20;
@@ -31,16 +31,15 @@ public final class SearchHandler {
     private static final Arguments LIST = new Arguments(List.of(Bytes.utf8("FT._LIST")));
     private static final Bytes INFO = Bytes.utf8("FT.INFO");
 
-    private final WorkerService service;
     private final CollectionExecutor executor;
 
     public SearchHandler(WorkerService service, HttpSettings settings) {
-        this.service = service;
+
         this.executor = new CollectionExecutor(service, settings);
     }
 
     public void indexes(Exchange exchange) {
-        int database = database(exchange);
+        Database database = database(exchange);
         run(exchange, database, LIST, reply -> {
             List<Reply> names = SearchJson.items(reply);
             List<Arguments> infos = names.stream()
@@ -61,11 +60,9 @@ public final class SearchHandler {
 
     public void search(Exchange exchange) {
         exchange.requireJson();
-        int database = database(exchange);
-        Consumer<Reply> respond = reply -> executor.respond(exchange, Reply.size(reply), MAX_INLINE_BYTES, json -> {
-            ResponseJson.bytes(json, "keyPrefix", Databases.prefix(database));
-            SearchJson.results(json, reply);
-        });
+        Database database = database(exchange);
+        Consumer<Reply> respond = reply -> executor.respond(
+                exchange, Reply.size(reply), MAX_INLINE_BYTES, json -> SearchJson.results(json, reply));
         exchange.readBody(
                 MAX_BODY_BYTES,
                 body -> executor.convert(
@@ -76,23 +73,24 @@ public final class SearchHandler {
                         command -> run(exchange, database, command, respond)));
     }
 
-    /** Returns the stored database that Redis clients select with the given number. */
-    private int database(Exchange exchange) {
-        int number = exchange.query(PARAMETERS).number("db", 0, Databases.COUNT - 1, 0);
-        if (service.map().partitions() == 0) {
+    /** The default is database 0, because the sharded one has no indexes. */
+    private Database database(Exchange exchange) {
+        WorkerCalls calls = executor.calls(exchange);
+        int number = calls.keys(PARAMETERS).number();
+        if (calls.service().map().partitions() == 0) {
             throw ProblemException.withoutMap();
         }
-        int first = service.map().redisDatabases().stream().reduce(0, Math::max);
-        if (number == first) {
+        Database database = calls.numbering().database(number);
+        if (database.isSharded()) {
             throw ProblemException.badRequest("Database " + number
                     + " spans all partitions, but an index needs a database in one partition. Choose another database"
-                    + (first == 0 ? ", or set REDIS_PROFILE=yes." : "."));
+                    + (number == 0 ? ", or set REDIS_PROFILE=yes." : "."));
         }
-        return RedisConfig.swapped(number, first);
+        return database;
     }
 
     /** Passes on the RESP3 form of the reply, which names its parts. */
-    private void run(Exchange exchange, int database, AtomicCommand command, Consumer<Reply> next) {
+    private void run(Exchange exchange, Database database, AtomicCommand command, Consumer<Reply> next) {
         executor.read(
                 exchange,
                 database,

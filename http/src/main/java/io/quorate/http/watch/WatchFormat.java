@@ -6,6 +6,7 @@ import io.quorate.core.watch.ClusterWatch;
 import io.quorate.http.kv.Representations;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -35,18 +36,21 @@ enum WatchFormat {
         return mediaType;
     }
 
-    Bytes change(ClusterWatch.Delivery delivery, boolean withValue) {
+    Bytes change(ClusterWatch.Delivery delivery, RequestKeys keys, boolean withValue) {
         String type = switch (delivery.change()) {
             case KeyChange.Put _ -> "put";
             case KeyChange.Deleted _ -> "delete";
             case KeyChange.Expired _ -> "expire";
         };
-        return encode(type, Optional.of(delivery.position().text()), json -> write(json, delivery, withValue));
+        return encode(type, Optional.of(delivery.position().text()), json -> {
+            keys.writeDatabase(json, delivery.change().key());
+            write(json, delivery, withValue);
+        });
     }
 
     private static void write(JsonGenerator json, ClusterWatch.Delivery delivery, boolean withValue) {
         KeyChange change = delivery.change();
-        ResponseJson.bytes(json, "key", change.key());
+        ResponseJson.key(json, change.key());
         if (change instanceof KeyChange.Put put) {
             if (withValue) {
                 ResponseJson.bytes(json, "value", put.record().value().bytes());

@@ -5,6 +5,8 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.core.watch.WatchPosition;
@@ -28,7 +30,7 @@ public final class WatchHandler {
     /** The long-poll timeout of a partition. */
     private static final int WAIT_MILLIS = 10_000;
 
-    public static final List<String> PARAMETERS = List.of("prefix", "from", "values", "duration");
+    public static final List<String> PARAMETERS = List.of(RequestKeys.DB, "prefix", "from", "values", "duration");
     private static final CharSequence LAST_EVENT_ID = HttpHeaders.createOptimized("Last-Event-ID");
 
     private final WatchScheduler scheduler;
@@ -39,19 +41,25 @@ public final class WatchHandler {
 
     public void handle(WorkerCalls calls) {
         Exchange exchange = calls.exchange();
-        Query query = exchange.query(PARAMETERS);
-        Bytes prefix = RequestKeys.prefix(query);
+        RequestKeys keys = calls.keys(PARAMETERS);
+        Query query = keys.query();
+        KeyPrefix prefix = keys.prefixOrAll();
+        if (keys.isAll()) {
+            calls.authorize("watch", prefix);
+        }
         boolean withValues = query.text("values").isEmpty() || query.flag("values");
         long durationMillis = durationMillis(query);
-        WatchScope scope = scope(calls.service(), prefix);
-        ClusterWatch watch = new ClusterWatch(scope, prefix, position(exchange, query, scope), WAIT_MILLIS);
+        WatchScope scope = scope(calls.service(), prefix.stored());
+        // A leader of release 0.6.0 also sends the changes of other databases, which the stream drops.
+        Bytes sent = calls.service().level() > FeatureLevel.V0_6 ? prefix.encode() : prefix.stored();
+        ClusterWatch watch = new ClusterWatch(scope, sent, position(exchange, query, scope), WAIT_MILLIS);
         WatchFormat format = WatchFormat.negotiate(exchange.header(HttpHeaders.ACCEPT));
-        WatchStream.Options options =
-                new WatchStream.Options(format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
+        WatchStream.Options options = new WatchStream.Options(
+                keys, prefix, format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
         scheduler.add(new WatchStream(calls, watch, options, scheduler));
     }
 
-    private static boolean mayContinue(Exchange exchange, Bytes prefix) {
+    private static boolean mayContinue(Exchange exchange, KeyPrefix prefix) {
         boolean allowed = exchange.permissions().canRead(prefix);
         if (!allowed) {
             exchange.auditForbidden();
@@ -112,7 +120,7 @@ public final class WatchHandler {
         }
         if (!position.scope().equals(scope)) {
             throw ProblemException.badRequest(
-                    "The position belongs to a watch of other partitions. Resume with the original prefix.");
+                    "The position belongs to a watch of other partitions. Resume with the original database and prefix.");
         }
         return Optional.of(position);
     }

@@ -5,6 +5,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.watch.ClusterWatch;
@@ -12,6 +13,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.ResponseStream;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.RequestKeys;
 import io.vertx.core.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
@@ -32,7 +34,13 @@ final class WatchStream {
      * @param durationMillis the time after which the watch ends
      * @param allowed whether the client is still authorized to read the keys
      */
-    record Options(WatchFormat format, boolean withValues, long durationMillis, BooleanSupplier allowed) {}
+    record Options(
+            RequestKeys keys,
+            KeyPrefix prefix,
+            WatchFormat format,
+            boolean withValues,
+            long durationMillis,
+            BooleanSupplier allowed) {}
 
     private final WorkerCalls calls;
     private final Exchange exchange;
@@ -111,14 +119,17 @@ final class WatchStream {
         int changes = 0;
         Optional<ClusterWatch.Delivery> next = watch.next();
         while (next.isPresent()) {
-            chunk.writeBytes(
-                    options.format().change(next.get(), options.withValues()).toArray());
-            changes++;
+            if (options.prefix().contains(next.get().change().key())) {
+                chunk.writeBytes(options.format()
+                        .change(next.get(), options.keys(), options.withValues())
+                        .toArray());
+                changes++;
+            }
             next = chunk.size() < CHUNK_BYTES ? watch.next() : Optional.empty();
         }
         scheduler.addBufferedBytes(watch.bufferedBytes() - bufferedBefore);
         if (changes == 0) {
-            watch.failure().ifPresent(this::endWith);
+            watch.failure().ifPresentOrElse(this::endWith, this::advance);
             return 0;
         }
         idleTicks = 0;

@@ -16,6 +16,7 @@ import io.quorate.api.Problem;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.LoopId;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.port.Gate;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.port.WorkerService.KeyPage;
@@ -25,6 +26,7 @@ import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpListener;
 import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.LongUrls;
 import io.quorate.http.exchange.MapHandler;
 import io.quorate.http.exchange.OpenApi;
 import io.quorate.http.exchange.Probes;
@@ -36,10 +38,12 @@ import io.quorate.http.kv.BatchHandler;
 import io.quorate.http.kv.CollectionExecutor;
 import io.quorate.http.kv.CollectionReads;
 import io.quorate.http.kv.CollectionWrites;
+import io.quorate.http.kv.DefinitionsHandler;
 import io.quorate.http.kv.KvHandler;
 import io.quorate.http.kv.ReplicateHandler;
 import io.quorate.http.kv.SessionHandler;
 import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import io.quorate.http.monitor.Activity;
 import io.quorate.http.monitor.DatabaseCounts;
@@ -143,8 +147,12 @@ public final class WorkerHttp {
                 post("/collections/{key}", AUTHENTICATED, elements::edit),
                 getWithoutHead("/watch", AUTHENTICATED, withCalls(watch::handle)),
                 get("/indexes", AUTHENTICATED, search::indexes),
+                get("/indexes/definitions", AUTHENTICATED, withCalls(DefinitionsHandler::indexes)),
                 post("/search", AUTHENTICATED, search::search),
-                get("/keys", AUTHENTICATED, this::keys),
+                get("/functions", AUTHENTICATED, withCalls(DefinitionsHandler::functions)),
+                put("/functions", AUTHENTICATED, withCalls(DefinitionsHandler::putFunctions)),
+                post("/request", AUTHENTICATED, this::withLongUrl),
+                get("/keys", AUTHENTICATED, withCalls(this::keys)),
                 post("/replicate/{key}", AUTHENTICATED, withCalls(ReplicateHandler::handle)));
     }
 
@@ -152,7 +160,13 @@ public final class WorkerHttp {
         return exchange -> handler.accept(new WorkerCalls(service, settings, exchange));
     }
 
+    private void withLongUrl(Exchange exchange) {
+        LongUrls.handle(exchange, routes, CollectionExecutor.MAX_BODY_BYTES);
+    }
+
     private List<Route> nodeRoutes() {
+        var map = new MapHandler(
+                service::map, () -> Optional.of(service.numbering()).filter(_ -> service.knowsRedisConfig()));
         return List.of(
                 post("/pull", ADMIN, this::pull),
                 getWithoutHead("/compact", ADMIN, this::compact),
@@ -160,7 +174,7 @@ public final class WorkerHttp {
                 get("/stats", NODE, this::stats),
                 get("/counts", NODE, exchange -> DatabaseCounts.respond(exchange, service)),
                 get("/activity", MONITOR, this::activity),
-                get("/map", NONE, new MapHandler(service::map)::handle),
+                get("/map", NONE, map::handle),
                 get("/health", NONE, this::health),
                 get("/livez", NONE, probes::live),
                 get(
@@ -248,20 +262,24 @@ public final class WorkerHttp {
     }
 
     /** Returns one page of the keys stored on this worker. */
-    private void keys(Exchange exchange) {
-        KeyQuery query = KeyPages.query(exchange.query(KeyPages.PARAMETERS));
-        if (!exchange.permissions().canRead(query.prefix())) {
-            throw ProblemException.of(
-                    settings.access().deny(exchange.caller(), exchange.method() + " " + exchange.path()));
-        }
-        if (settings.access().auditsAllRequests()) {
-            String prefix = query.prefix().asUtf8().orElseGet(query.prefix()::toString);
-            settings.access().audit("asked", exchange.caller(), "list " + prefix, "served");
-        }
-        this.<KeyPage>askLoops(
-                exchange,
-                (loop, reply) -> loop.service().keys(query, reply),
-                pages -> KeyPages.respond(exchange, KeyPages.merged(pages, query.limit()), _ -> {}));
+    private void keys(WorkerCalls calls) {
+        RequestKeys keys = calls.keys(KeyPages.PARAMETERS);
+        KeyPrefix prefix = keys.prefix();
+        KeyQuery query = KeyPages.query(keys.query(), prefix);
+        calls.authorize("list", prefix);
+        keys(calls.exchange(), prefix, query);
+    }
+
+    private void keys(Exchange exchange, KeyPrefix prefix, KeyQuery query) {
+        this.<KeyPage>askLoops(exchange, (loop, reply) -> loop.service().keys(query, reply), pages -> {
+            KeyPage all = KeyPages.merged(pages, query.limit());
+            KeyPage own = KeyPages.within(all, prefix);
+            if (own.keys().isEmpty() && !all.keys().isEmpty() && all.more() && exchange.isOpen()) {
+                keys(exchange, prefix, KeyPages.beyond(query, all.keys().getLast()));
+            } else {
+                KeyPages.respond(exchange, own, _ -> {});
+            }
+        });
     }
 
     private void compact(Exchange exchange) {
