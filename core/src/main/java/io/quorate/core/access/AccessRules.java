@@ -257,7 +257,7 @@ public record AccessRules(
         if (roles.size() > MAX_ENTRIES || users.size() > MAX_ENTRIES || tokens.size() > MAX_ENTRIES) {
             return Optional.of("the limit of " + MAX_ENTRIES + " roles, users or tokens is reached: delete some first");
         }
-        if (roles.values().stream().flatMap(List::stream).anyMatch(Grant::isTooLong)) {
+        if (roles.values().stream().flatMap(List::stream).anyMatch(Grant::exceedsLimit)) {
             return Optional.of(
                     "a grant exceeds " + Grant.MAX_PREFIX_BYTES + " bytes: use a shorter prefix, or fewer rules");
         }

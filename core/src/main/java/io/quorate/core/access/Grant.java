@@ -69,7 +69,7 @@ public record Grant(Kind kind, String prefix) {
         return KeyPrefix.decode(Bytes.utf8(prefix));
     }
 
-    public boolean isForFunctions() {
+    public boolean namesFunctions() {
         return hasKeys() && keys().stored().equals(FUNCTIONS);
     }
 
@@ -93,7 +93,7 @@ public record Grant(Kind kind, String prefix) {
         return kind == Kind.REDIS ? new Grant(kind, PatternRules.renumbered(prefix, mapping)) : this;
     }
 
-    public boolean isTooLong() {
+    public boolean exceedsLimit() {
         return Bytes.utf8(prefix).length() > MAX_PREFIX_BYTES;
     }
 

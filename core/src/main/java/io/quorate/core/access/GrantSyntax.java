@@ -84,7 +84,7 @@ public final class GrantSyntax {
         String kind = grant.kind() == Kind.READ ? "read" : "write";
         Database database = grant.keys().database();
         String name = grant.keys().name().asUtf8().orElseThrow();
-        if (grant.isForFunctions()) {
+        if (grant.namesFunctions()) {
             return kind + "-functions";
         }
         return database.isSharded() && !name.isEmpty()

@@ -160,7 +160,7 @@ final class Selector {
         }
         words.addAll(commandRules());
         Grant grant = new Grant(Kind.REDIS, String.join(" ", words));
-        if (grant.isTooLong()) {
+        if (grant.exceedsLimit()) {
             throw line.error(
                     "has more than " + Grant.MAX_PREFIX_BYTES + " bytes of rules. Use categories such as @read.");
         }
