@@ -339,7 +339,7 @@ class AccessHttpTest {
     @Test
     void grantsHaveTheNumbersOfClients() throws IOException {
         controllerService.rules = RULES;
-        controllerService.redisConfig = RedisConfig.NONE.withProfile(true, 0);
+        controllerService.redisConfig = RedisConfig.NONE.withProfile(true);
         String grants = "[\"write-db:0:app:\",\"read-db:16\",\"read-functions\"]";
 
         assertThat(HttpFixture.putJson(controller, "/admin/roles/reader", "{\"grants\":" + grants + "}")

@@ -95,6 +95,7 @@ final class ClusterSamples {
                 Optional.empty(),
                 Optional.empty(),
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.redis;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.CommandEngine.Reads;
@@ -20,7 +21,7 @@ record CommandSignature(CommandSpec<?> spec) implements CommandEngine.Signature 
     }
 
     @Override
-    public Optional<Bytes> foreignKey(Arguments command, int database) {
+    public Optional<Bytes> foreignKey(Arguments command, Database database) {
         return CopyCommands.foreignKey(spec, command, database);
     }
 

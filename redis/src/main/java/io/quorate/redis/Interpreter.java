@@ -4,6 +4,10 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.collection.PageUnavailable;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.Key;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
@@ -11,7 +15,6 @@ import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.CommandEngine.Scope;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.Keyspace;
@@ -32,7 +35,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,19 +46,14 @@ import org.jspecify.annotations.Nullable;
  * does: it stops the {@link Budget}, and the caller must then discard the keyspace. A script can catch the refusal of a
  * command, which then stops the budget only if the script fails with it.
  *
- * <p>SELECT lasts until the end of the transaction or script. It has stored numbers here: the gateway translates those in a
+ * <p>SELECT lasts until the end of the transaction or script. It takes the code of a database here: the gateway translates the numbers in a
  * transaction, and the {@link ScriptHost} those of a script (ADR 131).
  */
 public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
 
     /** The commands that only workers send. */
     private static final CommandIndex<LeaderCommand> INTERNAL = new CommandIndex<>(Stream.of(
-                    TransferCommands.all(),
-                    MaintenanceCommands.all(),
-                    new DeliveryCommands(command -> LeaderCommands.find(command)
-                                    .map(spec -> spec.withHandler(
-                                            (arguments, keyspace) -> keyspace.forClient(arguments, spec.handler()))))
-                            .all())
+                    TransferCommands.all(), MaintenanceCommands.all(), new DeliveryCommands(LeaderCommands::find).all())
             .flatMap(List::stream)
             .toList());
 
@@ -72,14 +69,14 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
     private static final List<String> MISSING_IN_SCRIPTS =
             List.of("ASKING", "CLUSTER", "COMMANDLOG", "FLUSHALL", "FLUSHDB", "MIGRATE", "SLOWLOG", "SWAPDB");
 
-    private static final Scope NO_SCOPE = new Scope("", Permissions.ALL, Map.of(), _ -> false, OptionalInt.empty());
+    private static final Scope NO_SCOPE = new Scope("", Permissions.ALL, Map.of(), _ -> false, Optional.empty());
 
     private final Keyspace keyspace;
     private Scope scope = NO_SCOPE;
-    private int ownDatabase;
+    private Database ownDatabase = Database.SHARDED;
 
     /** The selected database. */
-    private int database;
+    private Database database = Database.SHARDED;
 
     private boolean spansDatabases;
     private boolean isInScript;
@@ -125,7 +122,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
     }
 
     private Reply flush() {
-        if (!Databases.mayFlush(database, scope.permissions())) {
+        if (!scope.permissions().canFlush(database)) {
             keyspace.context().environment().denied(scope.user(), "FLUSHDB");
             return Errors.notAllowed(scope.user(), "FLUSHDB").reply();
         }
@@ -158,7 +155,11 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         if (!(writes
                 ? scope.permissions().canWrite(storedKey)
                 : scope.permissions().canRead(storedKey))) {
-            keyspace.context().environment().denied(scope.user(), (writes ? "write " : "read ") + storedKey);
+            keyspace.context()
+                    .environment()
+                    .denied(
+                            scope.user(),
+                            (writes ? "write " : "read ") + numbering().describe(storedKey));
             throw Errors.keyNotAllowed();
         }
         if (!spansDatabases && !scope.isInPartition().test(storedKey)) {
@@ -176,16 +177,20 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         keyspace.context().environment().lookedUp(hits, misses);
     }
 
-    private void countLookups(CommandSpec<?> spec, Arguments command) {
+    private Numbering numbering() {
+        return keyspace.context().environment().numbering();
+    }
+
+    private void countLookups(CommandSpec<?> spec, Arguments command, Keyspace view) {
         if (spec.hasOneKey(command)) {
-            countLookup(command.at(spec.firstKey()));
+            countLookup(view.exists(command.at(spec.firstKey())));
         } else {
-            spec.keys(command).forEach(this::countLookup);
+            spec.keys(command).forEach(key -> countLookup(view.exists(key)));
         }
     }
 
-    private void countLookup(Bytes key) {
-        if (Databases.canHold(database, key) && keyspace.exists(key)) {
+    private void countLookup(boolean isHit) {
+        if (isHit) {
             hits++;
         } else {
             misses++;
@@ -208,25 +213,25 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
     private Reply direct(Arguments command) {
         arguments += command.count();
         Optional<CommandSpec<LeaderCommand>> spec = LeaderCommands.find(command);
-        boolean isFromClient = spec.isPresent();
-        if (!isFromClient) {
+        boolean isInternal = spec.isEmpty();
+        if (isInternal) {
             spec = INTERNAL.find(command.at(0));
         }
         return spec.isPresent() && spec.get().acceptsArity(command.count())
-                ? execute(spec.get(), command, isFromClient)
+                ? execute(spec.get(), command, isInternal && spec.get().firstKey() > 0)
                 : Errors.unknownCommand(command).reply();
     }
 
-    /** @param hidesReservedKeys false for the commands that maintain them */
-    private Reply execute(CommandSpec<LeaderCommand> spec, Arguments command, boolean hidesReservedKeys) {
+    /** @param takesStoredKeys true for an internal command that declares a key */
+    private Reply execute(CommandSpec<LeaderCommand> spec, Arguments command, boolean takesStoredKeys) {
         try {
-            if (database != ownDatabase) {
+            if (!database.equals(ownDatabase)) {
                 leaveOwnDatabase(spec);
             }
-            return database == keyspace.context().database()
-                    ? executeInSelected(spec, command, hidesReservedKeys)
+            return database.equals(keyspace.context().database())
+                    ? executeInSelected(spec, command, takesStoredKeys)
                     : keyspace.inDatabase(
-                            database, command, (_, _) -> executeInSelected(spec, command, hidesReservedKeys));
+                            database, command, (_, _) -> executeInSelected(spec, command, takesStoredKeys));
         } catch (CommandException rejected) {
             if (rejected.isLimit() && isInScript) {
                 keyspace.budget().refused(rejected.reply().text());
@@ -251,36 +256,53 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         spansDatabases |= spec.hasKeys();
     }
 
-    private Reply executeInSelected(CommandSpec<LeaderCommand> spec, Arguments command, boolean hidesReservedKeys)
+    private Reply executeInSelected(CommandSpec<LeaderCommand> spec, Arguments command, boolean takesStoredKeys)
             throws CommandException {
         if (!spec.isAllowed(command, database, scope.permissions())
                 || (spec.family() == CommandFamily.LISTING
-                        && !scope.permissions().canRead(Databases.stored(database, ListingCalls.prefix(command))))) {
+                        && !scope.permissions().canRead(database.storedPrefix(ListingCalls.prefix(command))))) {
             keyspace.context().environment().denied(scope.user(), spec.name());
             throw spec.family() == CommandFamily.PUBSUB ? Errors.channelNotAllowed() : Errors.keyNotAllowed();
         }
-        if (!hidesReservedKeys && spec.firstKey() > 0) {
-            spec.checkKeys(command, database);
+        Keyspace view = takesStoredKeys ? keyspace.byStoredKey() : keyspace;
+        if (takesStoredKeys) {
+            admitKey(command.at(spec.firstKey()), spec.mayWrite());
+        } else if (database.isSharded() && spec.hasKeys()) {
+            checkSpelling(spec, command);
         }
         if (isInScript) {
             TrialRun.check(spec, command, keyspace);
         }
         spaceUse = spaceUse.and(spec.spaceUse(command));
         if (spec.family() != CommandFamily.SCRIPT && spec.flags().contains(CommandSpec.READONLY)) {
-            countLookups(spec, command);
+            countLookups(spec, command, view);
         }
         ScriptEngine.Program program =
                 spec.family() == CommandFamily.SCRIPT ? scope.programs().get(command.at(1)) : null;
         if (program != null) {
             return script(program, command, spec.mayWrite());
         }
-        Reply reply = hidesReservedKeys
-                ? keyspace.forClient(command, spec.handler())
-                : spec.handler().run(command, keyspace);
+        Reply reply = spec.handler().run(command, view);
         if (isCompound && spec.name().equals("SELECT")) {
-            database = (int) command.integer(1);
+            database = new Database((int) command.integer(1));
         }
         return reply;
+    }
+
+    /** A gateway of release 0.6.0 passes on the stored key of an internal record too. */
+    private void admitKey(Bytes storedKey, boolean writes) throws CommandException {
+        if (InternalRecord.isReserved(storedKey)) {
+            throw CommandException.limit("ERR the key is reserved for " + Key.text(storedKey));
+        }
+        admit(storedKey, writes);
+    }
+
+    private void checkSpelling(CommandSpec<?> spec, Arguments command) throws CommandException {
+        for (Bytes key : spec.hasOneKey(command) ? List.of(command.at(spec.firstKey())) : spec.keys(command)) {
+            if (database.isForeign(key)) {
+                throw CommandException.limit(Errors.invalidKey(key, database, numbering()));
+            }
+        }
     }
 
     private Reply script(ScriptEngine.Program program, Arguments command, boolean mayWrite) throws CommandException {
@@ -293,7 +315,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                 scope.user(),
                 program.library()
                         .flatMap(_ -> command.from(firstArgument).stream().findFirst()));
-        int selected = database;
+        Database selected = database;
         isInScript = true;
         Reply reply = program.run(command.argv().subList(3, firstArgument), command.from(firstArgument), host);
         isInScript = false;
@@ -346,7 +368,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             CommandSpec<LeaderCommand> spec = LeaderCommands.find(command).orElse(null);
             if (spec == null) {
                 Reply reply = ScriptOnlyCommands.find(command)
-                        .map(found -> checkAndExecute(found, command, false))
+                        .map(found -> checkAndExecute(found, command))
                         .or(() -> serve(command))
                         .orElseGet(() -> Errors.failure("ERR Unknown Redis command called from script"));
                 return reply instanceof Reply.ErrorReply(String text) && MISSING_IN_SCRIPTS.contains(command.keyword(0))
@@ -354,18 +376,19 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                         : reply;
             }
             if (CopyCommands.namesDatabase(spec) && spec.acceptsArity(command.count())) {
-                return checkAndExecute(spec, CopyCommands.renumbered(command, scope::storedDatabase), true);
+                return checkAndExecute(
+                        spec, CopyCommands.withCodes(command, scope.numbering().orElse(Numbering.DEFAULT)));
             }
             if (spec.name().equals("SCAN")) {
                 scan = scan == null ? spec.withHandler(new ScanCursors(spec.handler())) : scan;
-                return checkAndExecute(scan, command, true);
+                return checkAndExecute(scan, command);
             }
             // The first argument of such a command is a subcommand.
             boolean isHelp = spec.firstKey() > 1
                     && command.count() == 2
                     && command.keyword(1).equals("HELP");
             Optional<Reply> help = isHelp ? serve(command) : Optional.empty();
-            return help.isPresent() ? help.get() : checkAndExecute(spec, command, true);
+            return help.isPresent() ? help.get() : checkAndExecute(spec, command);
         }
 
         private Optional<Reply> serve(Arguments command) {
@@ -379,7 +402,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             });
         }
 
-        private Reply checkAndExecute(CommandSpec<LeaderCommand> spec, Arguments command, boolean hidesReservedKeys) {
+        private Reply checkAndExecute(CommandSpec<LeaderCommand> spec, Arguments command) {
             if (!spec.acceptsArity(command.count())) {
                 return Errors.failure("ERR Wrong number of args calling Redis command from script");
             }
@@ -394,17 +417,17 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                 return Errors.failure("ERR Write commands are not allowed from read-only scripts.");
             }
             boolean transfers = CopyCommands.foreignKey(spec, command, database).isPresent();
-            if (scope.firstDatabase().isEmpty() && (transfers || selectsAnother(spec, command))) {
+            if (scope.numbering().isEmpty() && (transfers || selectsAnother(spec, command))) {
                 return refuse("ERR a script cannot use another database on the cluster port, or until every node runs"
                         + " release 0.7.0");
             }
             spansDatabases |= transfers;
-            if (database == 0
-                    && ownDatabase == 0
+            if (database.isSharded()
+                    && ownDatabase.isSharded()
                     && !spansDatabases
                     && !spec.keys(command).stream()
-                            .allMatch(key -> !Databases.canHold(0, key)
-                                    || scope.isInPartition().test(key))) {
+                            .allMatch(key -> !database.canHold(key)
+                                    || scope.isInPartition().test(database.stored(key)))) {
                 return refuse(Errors.CROSS_SLOT);
             }
             // As in Redis, a script that begins with a deletion may also record it.
@@ -413,13 +436,13 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
                     && spec.flags().contains(CommandSpec.WRITE)) {
                 spaceUse = SpaceUse.REMOVES;
             }
-            return execute(spec, command, hidesReservedKeys);
+            return execute(spec, command, false);
         }
 
         private boolean selectsAnother(CommandSpec<?> spec, Arguments command) {
             return spec.name().equals("SELECT")
                     && Arguments.number(command.at(1))
-                            .filter(number -> number != database)
+                            .filter(number -> number != database.code())
                             .isPresent();
         }
 

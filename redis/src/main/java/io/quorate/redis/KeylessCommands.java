@@ -1,10 +1,10 @@
 package io.quorate.redis;
 
 import io.quorate.api.Limits;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
@@ -52,7 +52,7 @@ public final class KeylessCommands {
 
     /** The {@link Interpreter} changes the database. */
     private static Reply select(Arguments arguments, Keyspace keyspace) throws CommandException {
-        arguments.integerBetween(1, 0, Databases.COUNT - 1, Errors.NO_SUCH_DATABASE);
+        arguments.integerBetween(1, 0, Database.COUNT - 1, Errors.NO_SUCH_DATABASE);
         return Reply.OK;
     }
 

@@ -8,15 +8,15 @@ import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
@@ -24,7 +24,7 @@ import io.quorate.redis.key.ObjectCommands;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs the {@link InternalCommands} for expiry, eviction and functions. */
+/** Runs the {@link InternalCommands} for expiry, eviction, functions and the markers of release 0.6.0. */
 final class MaintenanceCommands {
     /** An eviction measures at most this many collections with pages, because it may have to load some of each. */
     private static final int MAX_MEASURED = 32;
@@ -35,32 +35,44 @@ final class MaintenanceCommands {
         return List.of(
                 CommandFamily.HASH.keyless(InternalCommands.SWEEP_FIELDS, 2, "", MaintenanceCommands::runSweep),
                 CommandFamily.KEY.keyless(InternalCommands.FUNCTIONS, -2, "", MaintenanceCommands::runFunctions),
-                CommandFamily.KEY.keyless(InternalCommands.EVICT, -5, "", MaintenanceCommands::runEvict));
+                CommandFamily.KEY.keyless(InternalCommands.EVICT, -5, "", MaintenanceCommands::runEvict),
+                CommandFamily.HASH.keyless(InternalCommands.UNMARK, -2, "", MaintenanceCommands::runUnmark));
     }
 
-    private static Reply runSweep(Arguments arguments, Keyspace keyspace) throws CommandException {
-        Bytes marker = Databases.prefix(Databases.of(arguments.at(1)));
-        boolean isMarked = !marker.isEmpty()
-                && keyspace.stored(marker)
-                        .filter(value -> Databases.isMarker(marker, value))
-                        .isPresent();
-        int database = isMarked ? Databases.of(marker) : 0;
-        Bytes key = Databases.clientKey(database, arguments.at(1));
-        return keyspace.inDatabase(database, arguments, (_, selected) -> {
-            StoredHash hash = StoredHash.open(selected, key);
-            long removed = hash.removeExpired(InternalCommands.MAX_SWEPT_FIELDS);
-            if (removed > 0) {
-                selected.save(key, hash.finish(), "hexpired");
-            }
-            return new Reply.Int(removed);
-        });
+    private static Reply runSweep(Arguments arguments, Keyspace named) throws CommandException {
+        Keyspace keyspace = named.byStoredKey();
+        StoredHash hash = StoredHash.open(keyspace, arguments.at(1));
+        long removed = hash.removeExpired(InternalCommands.MAX_SWEPT_FIELDS);
+        if (removed > 0) {
+            keyspace.save(arguments.at(1), hash.finish(), "hexpired");
+        }
+        return new Reply.Int(removed);
+    }
+
+    private static Reply runUnmark(Arguments arguments, Keyspace keyspace) {
+        arguments.from(1).forEach(marker -> unmark(marker, keyspace.byStoredKey()));
+        return Reply.OK;
+    }
+
+    /** Deletes a marker. Another value in its place becomes the empty key of the database, unless that exists. */
+    private static void unmark(Bytes marker, Keyspace keyspace) {
+        Bytes empty = Database.of(marker).stored(Bytes.EMPTY);
+        Value value = keyspace.stored(marker).orElse(InternalRecord.MARKER_VALUE);
+        if (InternalRecord.isMarker(marker, value)) {
+            keyspace.delete(marker);
+        } else if (!keyspace.exists(empty)) {
+            long expires = keyspace.expiresMillis(marker);
+            Lifetime lifetime = expires == Record.NEVER ? Lifetime.FOREVER : new Lifetime.Until(expires);
+            keyspace.put(empty, keyspace.valueFor(empty, value, marker), lifetime);
+            keyspace.delete(marker);
+        }
     }
 
     private static Reply runEvict(Arguments arguments, Keyspace keyspace) throws CommandException {
         SizeLimit.Policy policy = SizeLimit.Policy.valueOf(arguments.keyword(2));
         long wantedBytes = arguments.integer(3);
         List<Bytes> keys = arguments.from(4);
-        return keyspace.inDatabase((int) arguments.integer(1), arguments, (_, selected) -> {
+        return keyspace.inDatabase(new Database((int) arguments.integer(1)), arguments, (_, selected) -> {
             int examined = 0;
             int measured = 0;
             long evicted = 0;
@@ -92,22 +104,23 @@ final class MaintenanceCommands {
 
     /** A migration must not replay a change onto an evicted key, so it learns of an eviction atomically with it. */
     private static void reportToMigration(Keyspace database, long evicted) throws CommandException {
-        Bytes key = ReservedKeys.ofMigration(0).getFirst();
+        Bytes key = InternalRecord.ofMigration(0).getFirst();
         if (evicted > 0 && database.stored(key).flatMap(CollectionType::of).equals(Optional.of(CollectionType.HASH))) {
             StoredHash positions = StoredHash.open(database, key);
             long earlier = positions
-                    .get(ReservedKeys.EVICTIONS)
+                    .get(InternalRecord.EVICTIONS)
                     .map(Bytes::toString)
                     .filter(count -> count.matches("\\d{1,18}"))
                     .map(Long::valueOf)
                     .orElse(0L);
-            positions.put(ReservedKeys.EVICTIONS, Bytes.utf8(Long.toString(earlier + evicted)), false);
+            positions.put(InternalRecord.EVICTIONS, Bytes.utf8(Long.toString(earlier + evicted)), false);
             database.save(key, positions.finish());
         }
     }
 
-    private static Reply runFunctions(Arguments arguments, Keyspace keyspace) throws CommandException {
-        Bytes key = ReservedKeys.FUNCTIONS;
+    private static Reply runFunctions(Arguments arguments, Keyspace named) throws CommandException {
+        Keyspace keyspace = named.byStoredKey();
+        Bytes key = InternalRecord.FUNCTIONS.in(Database.SHARDED);
         Bytes revision = Bytes.utf8(keyspace.revision(key).toString());
         if (!revision.equals(arguments.at(1))) {
             return Reply.array(

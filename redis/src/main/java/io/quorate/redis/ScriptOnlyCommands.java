@@ -1,14 +1,13 @@
 package io.quorate.redis;
 
-import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandIndex;
 import io.quorate.redis.command.CommandSpec;
@@ -52,17 +51,17 @@ final class ScriptOnlyCommands {
         if (!keyspace.context().environment().allowsFlush()) {
             throw new CommandException(Errors.flushIsOff(arguments.keyword(0)));
         }
-        int database = keyspace.context().database();
-        if (database == 0 || arguments.keyword(0).equals("FLUSHALL")) {
+        Database database = keyspace.context().database();
+        if (database.isSharded() || arguments.keyword(0).equals("FLUSHALL")) {
             throw CommandException.limit(
                     "ERR a script cannot flush keys that span all partitions: send the command by itself");
         }
-        keyspace.guard().admit(Databases.prefix(database), true);
+        keyspace.guard().admit(database.prefix(), true);
         for (Reply.Bulk key : ListingCalls.allKeys(keyspace)) {
             keyspace.delete(key.bytes());
         }
-        for (Bytes reserved : List.of(ReservedKeys.LEASES, ReservedKeys.ELEMENTS, ReservedKeys.INDEXES)) {
-            keyspace.delete(reserved);
+        for (InternalRecord each : List.of(InternalRecord.LEASES, InternalRecord.ELEMENTS, InternalRecord.INDEXES)) {
+            keyspace.byStoredKey().delete(each.in(database));
         }
         return Reply.OK;
     }

@@ -4,9 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.PartitionView;
@@ -27,7 +27,7 @@ record TrialRun(Keyspace real) implements PartitionView {
         }
         Keyspace trial = new Keyspace(real.context(), new TrialRun(real));
         trial.guard(real.guard());
-        trial.forClient(command, spec.handler());
+        spec.handler().run(command, trial);
         real.budget().countTouched(trial.budget().touchedBytes());
         Optional<String> refusal = trial.budget().stopError();
         if (refusal.isPresent()) {
@@ -36,21 +36,20 @@ record TrialRun(Keyspace real) implements PartitionView {
     }
 
     private static boolean isDoubtful(CommandSpec<?> spec, Arguments command, Keyspace real) {
-        int database = real.context().database();
+        Database database = real.context().database();
         return !real.context().environment().acceptsCollections()
                 || !(spec.hasOneKey(command)
-                        ? Databases.canHold(database, command.at(spec.firstKey()))
-                        : spec.keys(command).stream().allMatch(key -> Databases.canHold(database, key)));
+                        ? database.canHold(command.at(spec.firstKey()))
+                        : spec.keys(command).stream().allMatch(database::canHold));
     }
 
     @Override
     public Optional<Record> unexpired(Bytes storedKey) {
-        int database = real.context().database();
-        if (!storedKey.startsWith(Databases.prefix(database))) {
-            return Optional.empty();
-        }
-        Bytes key = Databases.clientKey(database, storedKey);
-        return real.stored(key).map(value -> Record.of(value, new Revision(1, 1), 0, real.expiresMillis(key)));
+        Keyspace view = real.byStoredKey();
+        return Database.of(storedKey).equals(real.context().database())
+                ? view.stored(storedKey)
+                        .map(value -> Record.of(value, new Revision(1, 1), 0, view.expiresMillis(storedKey)))
+                : Optional.empty();
     }
 
     /** The type matters only for the advice in an error. */

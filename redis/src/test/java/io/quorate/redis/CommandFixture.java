@@ -5,6 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,7 +44,11 @@ public final class CommandFixture {
     public CommandFixture(long nowMillis) {
         keyspace = new Keyspace(
                 new Keyspace.Context(
-                        1, nowMillis, MAX_VALUE_BYTES, new KeyspaceEvents("Eg$lshztdn", 1), RedisEnvironment.NONE),
+                        new Database(1),
+                        nowMillis,
+                        MAX_VALUE_BYTES,
+                        new KeyspaceEvents("Eg$lshztdn", 1),
+                        RedisEnvironment.NONE),
                 new PartitionView() {
                     private long ids;
 
@@ -76,7 +80,7 @@ public final class CommandFixture {
 
     public Reply run(AtomicCommand command) {
         return new Interpreter(keyspace)
-                .run(command, new CommandEngine.Scope("", permissions, Map.of(), _ -> true, OptionalInt.empty()));
+                .run(command, new CommandEngine.Scope("", permissions, Map.of(), _ -> true, Optional.empty()));
     }
 
     public int changedPages() {

@@ -11,6 +11,7 @@ import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.Garbage;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -87,9 +87,11 @@ public final class PartitionFixture implements PartitionView, Budget.Allowance {
         reservedBytes = 0;
         Keyspace keyspace = new Keyspace();
         keyspace.begin(
-                new Keyspace.Context(database, 0, maxValueBytes, KeyspaceEvents.NONE, environment), this, budget);
+                new Keyspace.Context(new Database(database), 0, maxValueBytes, KeyspaceEvents.NONE, environment),
+                this,
+                budget);
         Reply reply = new Interpreter(keyspace)
-                .run(command, new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty()));
+                .run(command, new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, Optional.empty()));
         keyspace.changes().complete(this, KeyspaceEvents.NONE, budget);
         budget.retain(countsEncodedChanges ? keyspace.budget().changedBytes() : 0);
         if (budget.isExceeded()) {

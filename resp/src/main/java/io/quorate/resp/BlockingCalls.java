@@ -1,6 +1,7 @@
 package io.quorate.resp;
 
 import io.quorate.api.Outcome;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.Errors;
@@ -28,7 +29,7 @@ final class BlockingCalls {
     private final ClientState client;
     private final Pipeline pipeline;
     private final Call call;
-    private final int database;
+    private final Database database;
     private final @Nullable Deliveries deliveries;
     private final Runnable onTried;
 

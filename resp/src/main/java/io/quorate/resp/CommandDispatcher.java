@@ -175,8 +175,7 @@ final class CommandDispatcher {
         if (mode == ServerMode.SENTINEL || client.isLoader()) {
             return;
         }
-        int database = client.settings().swapped(client.database());
-        client.shared().monitors().record(database, client.remote(), spec.name(), arguments);
+        client.shared().monitors().record(client.selected(), client.remote(), spec.name(), arguments);
         Tracker tracker = client.tracker();
         if (tracker != null
                 && client.transaction().filter(Transaction::isAborted).isEmpty()) {

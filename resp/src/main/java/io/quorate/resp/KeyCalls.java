@@ -2,10 +2,10 @@ package io.quorate.resp;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.platform.heap.HeapLimits;
@@ -20,8 +20,6 @@ import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.PartitionQueues;
 import io.quorate.resp.execution.RedisLimits;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -97,7 +95,7 @@ final class KeyCalls {
     boolean isWhole(Prepared.Keyed command) {
         return command.spec().span() != CommandSpec.Span.SPLITTABLE
                 || command.arguments().count() <= 1 + command.spec().step()
-                || client.database() > 0;
+                || !client.database().isSharded();
     }
 
     private Prepared.Work whole(Prepared.Keyed command) throws CommandException {
@@ -132,15 +130,15 @@ final class KeyCalls {
 
     /** The same for a command that {@linkplain CommandSpec#hasOneKey has one key}, with less work. */
     Call callOnKey(CommandSpec<?> spec, Arguments arguments) throws CommandException {
-        int database = client.database();
+        Database database = client.database();
         Call.Kind kind = kind(Call.Kind.READ, spec);
         if (lastMode == null
                 || lastMode.kind() != kind
-                || lastMode.database() != database
+                || !lastMode.database().equals(database)
                 || !lastMode.caller().equals(client.caller())) {
             lastMode = new Call.Mode(database, client.caller(), kind, List.of(), false, Call.NEVER_CANCELLED);
         }
-        Bytes key = database > 0 ? Databases.prefix(database) : arguments.at(spec.firstKey());
+        Bytes key = database.isSharded() ? database.stored(arguments.at(spec.firstKey())) : database.prefix();
         return queues.newCall(gateway.requirePartitioning().of(key), lastMode, arguments);
     }
 
@@ -182,49 +180,13 @@ final class KeyCalls {
         return queues.newCall(
                 partitions.iterator().next(),
                 new Call.Mode(client.database(), client.caller(), kind, scripts, partitions.size() > 1, isCancelled),
-                partitions.size() > 1 ? withPlaceholders(commands, atomicCommand) : atomicCommand);
-    }
-
-    /**
-     * Replaces the keys that no message between partitions can hold with a placeholder, which the coordinator
-     * rejects.
-     */
-    private AtomicCommand withPlaceholders(List<Prepared.Keyed> commands, AtomicCommand atomicCommand)
-            throws CommandException {
-        List<Arguments> replaced = new ArrayList<>();
-        for (Prepared.Keyed command : commands) {
-            replaced.add(withPlaceholders(command.spec(), command.arguments()));
-        }
-        return atomicCommand.isTransaction()
-                ? AtomicCommand.transaction(replaced, atomicCommand.watched())
-                : replaced.getFirst();
-    }
-
-    private Arguments withPlaceholders(CommandSpec<?> spec, Arguments arguments) throws CommandException {
-        int database = client.database();
-        if (spec.keys(arguments).stream().allMatch(key -> Databases.fits(database, key))) {
-            return arguments;
-        }
-        // A script would see the placeholder, and COPY could create it in another database.
-        if (spec.family() == CommandFamily.SCRIPT) {
-            spec.checkKeys(arguments, database);
-        } else if (spec.name().equals("COPY")) {
-            Databases.checkKey(arguments.at(2), database);
-        }
-        // A value may equal a key, so each argument becomes an object of its own.
-        List<Bytes> argv = new ArrayList<>(arguments.argv());
-        argv.replaceAll(word -> word.isEmpty() ? Bytes.wrap(new byte[0], 0, 0) : word);
-        Set<Bytes> keys = Collections.newSetFromMap(new IdentityHashMap<>());
-        keys.addAll(spec.keys(new Arguments(argv)));
-        argv.replaceAll(word ->
-                keys.contains(word) && !Databases.fits(database, word) ? Databases.placeholder(database) : word);
-        return new Arguments(argv);
+                atomicCommand);
     }
 
     /**
      * Returns the partitions of the watched keys and of the commands' keys, that of the first key first. Without keys,
      * a message goes to the partition of its channel, and anything else to partition 0. A key that cannot exist counts
-     * only if there is no other, and only if it is not empty.
+     * only if there is no other.
      */
     Set<Integer> partitions(List<Prepared.Keyed> commands, Set<Integer> watched) throws CommandException {
         Partitioning partitioning = gateway.requirePartitioning();
@@ -236,7 +198,8 @@ final class KeyCalls {
                     ? command.arguments().at(1)
                     : channel;
         }
-        if (found.size() > 1 && (client.database() > 0 || client.settings().strictMultikey())) {
+        if (found.size() > 1
+                && (!client.database().isSharded() || client.settings().strictMultikey())) {
             throw new CommandException(Errors.CROSS_SLOT);
         }
         for (Prepared.Keyed command : commands) {
@@ -249,7 +212,6 @@ final class KeyCalls {
                             ? queues.publishingPartition().orElse(partitioning.of(channel))
                             : commands.stream()
                                     .flatMap(command -> command.spec().keys(command.arguments()).stream())
-                                    .filter(key -> !key.isEmpty())
                                     .findFirst()
                                     .map(partitioning::of)
                                     .orElse(0));
@@ -259,16 +221,16 @@ final class KeyCalls {
 
     void addPartitions(Prepared.Keyed command, Set<Integer> found) throws CommandException {
         Partitioning partitioning = gateway.requirePartitioning();
-        if (client.database() > 0) {
-            found.add(partitioning.of(Databases.prefix(client.database())));
+        if (!client.database().isSharded()) {
+            found.add(client.database().partition(partitioning));
             return;
         }
         int first = -1;
         for (Bytes key : command.spec().keys(command.arguments())) {
-            if (!Databases.canHold(0, key)) {
+            if (!client.database().canHold(key)) {
                 continue;
             }
-            int partition = partitioning.of(key);
+            int partition = partitioning.of(client.database().stored(key));
             first = first < 0 ? partition : first;
             if (partition != first && command.spec().span() == CommandSpec.Span.ONE_PARTITION) {
                 throw new CommandException(Errors.CROSS_SLOT);

@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
@@ -30,7 +31,7 @@ final class PendingCommand implements Consumer<Reply> {
     Prepared.@Nullable Work work;
 
     boolean isSilent;
-    int database;
+    Database database = Database.SHARDED;
     int bytes;
 
     /** The RESP version of the reply. */

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.redis.command.CommandSpec;
@@ -66,11 +65,11 @@ final class SplitCommand {
 
     void add(int keyIndex) throws CommandException {
         int index = 1 + keyIndex * spec.step();
-        if (spec.step() == 2) {
+        if (spec.mayWrite() && (spec.step() == 2 || client.database().isForeign(arguments.at(index)))) {
             // The parts are not atomic together, so none may be sent.
-            Databases.checkKey(arguments.at(index), client.database());
+            client.checkName(arguments.at(index));
         }
-        Bytes key = Databases.stored(client.database(), arguments.at(index));
+        Bytes key = client.database().stored(arguments.at(index));
         long valueBytes = spec.step() == 2 ? arguments.at(index + 1).length() : 0;
         // The limits leave room for the marker of the database, and for two keyspace notifications of each key.
         long bytes = spec.mayWrite() ? valueBytes + 3L * key.length() + 4L * Budget.CHANGE_BYTES : 0;
@@ -98,7 +97,7 @@ final class SplitCommand {
     /** Whether the keys fit neither into one part nor into a transaction. */
     boolean isNeeded() {
         return parts.size() != 1
-                && (client.database() != 0
+                && (!client.database().isSharded()
                         || parts.stream().mapToLong(part -> part.bytes).sum() > Budget.MAX_CHANGED_BYTES
                         || !TransactionPlan.fits(keys, parts.size(), arguments.bytes()));
     }

@@ -5,7 +5,6 @@ import io.quorate.api.Revision;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.DeclaredKeys;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
@@ -76,7 +75,7 @@ final class Transactions {
     /** Returns the work that reads the revisions of the keys. Those that cannot exist never change. */
     Prepared.Work watch(Prepared.Keyed given) throws CommandException {
         List<Bytes> argv = new ArrayList<>(given.arguments().argv());
-        argv.subList(1, argv.size()).removeIf(key -> !Databases.canHold(client.database(), key));
+        argv.subList(1, argv.size()).removeIf(key -> !client.database().canHold(key));
         if (argv.size() == 1) {
             return callback -> callback.accept(Reply.OK);
         }
@@ -121,7 +120,7 @@ final class Transactions {
         if (transaction.isEmpty()) {
             return callback -> callback.accept(Errors.failure("ERR EXEC without MULTI"));
         }
-        int selected = client.settings().swapped(client.database());
+        int selected = client.selected();
         WatchedKeys watched = client.end();
         if (transaction.get().isAborted()) {
             return callback -> callback.accept(Errors.failure(Errors.ABORTED));

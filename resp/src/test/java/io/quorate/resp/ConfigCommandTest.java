@@ -108,7 +108,7 @@ class ConfigCommandTest {
         assertThat(connection.call("CONFIG SET " + parameters))
                 .startsWith("-ERR ")
                 .contains(reason);
-        assertThat(config.limits()).noneMatch(limit -> limit.database() == 0);
+        assertThat(config.limits()).noneMatch(limit -> limit.database().isSharded());
         assertThat(connection.call("CONFIG GET timeout")).endsWith(" 0");
     }
 

@@ -78,8 +78,8 @@ class DatabaseListingTest {
     @ValueSource(longs = {1, 3})
     void eachDatabaseListsAndFlushesOnlyItsOwnKeys(long seed) {
         Random random = new Random(seed + Long.getLong("quorate.seed", 0));
-        // The neighbours of the prefixes in key order, and a prefix that never gets a marker.
-        List<String> stems = List.of("a", "z", "~", "{redis:1", "{redis:1~", "{redis:01}", "{redis:9}", "{t}");
+        // With the neighbors of the stored prefixes in key order.
+        List<String> stems = List.of("a", "z", "~", "{redis:1", "{redis:1~", "{redis:01}", "{redis:256}", "{t}");
         List<Integer> databases = List.of(0, 0, 1, 2, 10, 11, 25, 100, 255);
         Map<Integer, Set<String>> model = new TreeMap<>();
         for (int step = 0; step < 400; step++) {
@@ -119,7 +119,9 @@ class DatabaseListingTest {
 
     @Test
     void maintainedCountsEqualAScanAndReadNoKey() {
-        in(0, "MSET a v {redis:2}unmarked v {redis:3} v");
+        in(0, "MSET a v '' v .quorate-functions v");
+        cluster.store("{redis:2}unmarked", "1");
+        cluster.store("{redis:3}", "1");
         in(0, "SET b v EX 100");
         in(1, "MSET a v b v c v");
         Supplier<List<String>> counts =
@@ -140,22 +142,40 @@ class DatabaseListingTest {
     void databaseZeroDoesNotReadTheKeysOfOtherDatabases() {
         IntStream.range(0, 500).forEach(i -> in(1, "SET k" + i + " v"));
         cluster.knowsCounts = false;
-        for (String line : List.of("DBSIZE", "KEYS *", "KEYS {redis:1}k*", "SCAN 0 MATCH {redis:*", "RANDOMKEY")) {
+        for (String line : List.of("DBSIZE", "KEYS *", "KEYS {redis:1*", "SCAN 0 MATCH {redis:*", "RANDOMKEY")) {
             cluster.scanned = 0;
             assertThat(in(0, line)).isIn(":0", "*0", "*2 $1 0 *0", "$-1");
-            assertThat(cluster.scanned).as("only the marker for %s", line).isEqualTo(1);
+            assertThat(cluster.scanned).as(line).isZero();
         }
     }
 
     @Test
-    void anOrdinaryKeyInThePlaceOfAMarkerIsNeitherHiddenNorOverwritten() {
-        in(0, "MSET {redis:1} mine {redis:1}a too");
-        assertThat(in(1, "SET b v"))
-                .isEqualTo("-ERR database 1 cannot be written until the key '{redis:1}' of database 0 is renamed or"
-                        + " deleted; nothing was changed");
-        assertThat(strings(in(0, "KEYS *"))).containsExactly("{redis:1}", "{redis:1}a");
-        assertThat(in(0, "FLUSHDB")).isEqualTo("+OK");
-        assertThat(cluster.records).isEmpty();
+    void theStoredSpellingIsAnErrorThatNamesTheDatabase() {
+        in(1, "SET a v");
+
+        for (String line : List.of(
+                "GET {redis:1}a",
+                "MGET x {redis:1}a y",
+                "DEL x {redis:1}a y",
+                "BLPOP {redis:1}a 1",
+                "KEYS {redis:1}a*",
+                "SCAN 0 MATCH {redis:1}a*",
+                "EVAL \"return redis.call('GET', '{redis:1}a')\" 0")) {
+            assertThat(in(0, line)).as(line).startsWith("-ERR").contains("use 'a' with SELECT 1");
+        }
+        assertThat(in(1, "GET a")).isEqualTo("$1 v");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theEmptyKeyIsListedOnce(int database) {
+        in(database, "MSET '' v \"\\x00a\" v a v");
+
+        assertThat(in(database, "KEYS *")).startsWith("*3 ").containsOnlyOnce("$0");
+        assertThat(in(database, "KEYS ''")).startsWith("*1 $0");
+        assertThat(in(database, "KEYS ?*")).startsWith("*2 ").doesNotContain("$0");
+        assertThat(in(database, "SCAN 0 COUNT 100")).contains("*3 ").containsOnlyOnce("$0");
+        assertThat(in(database, "DBSIZE")).isEqualTo(":3");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
@@ -40,7 +41,7 @@ class DeliveriesTest {
     @ParameterizedTest
     @CsvSource({"200, false, true", "2000, false, false", "2000, true, false"})
     void aClosedConnectionConfirmsNoPopAfterAPause(long millis, boolean pollsFirst, boolean confirms) {
-        deliveries.buffered(deliveries.begin(9, false).replied(Reply.bulk("job")));
+        deliveries.buffered(deliveries.begin(new Database(9), false).replied(Reply.bulk("job")));
 
         nanos += millis * Now.NANOS_PER_MILLI;
         write();
@@ -56,7 +57,7 @@ class DeliveriesTest {
     @CsvSource({"0, false", "250, false", "2000, true"})
     void aClosedConnectionConfirmsNoPopDuringAFailover(long millisAfterFailover, boolean confirms) {
         run(1_000);
-        deliveries.buffered(deliveries.begin(9, true).replied(Reply.bulk("job")));
+        deliveries.buffered(deliveries.begin(new Database(9), true).replied(Reply.bulk("job")));
         write();
         hasLeader = false;
         run(2_000);
@@ -71,7 +72,7 @@ class DeliveriesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aStallCastsNoDoubtOnAJobThatHasLongBeenRunning(boolean isPause) {
-        deliveries.buffered(deliveries.begin(9, true).replied(Reply.bulk("job")));
+        deliveries.buffered(deliveries.begin(new Database(9), true).replied(Reply.bulk("job")));
         write();
         run(3_000);
         hasLeader = false;
@@ -85,7 +86,7 @@ class DeliveriesTest {
 
     @Test
     void aClientThatHasWaitedForALockedPartitionMayCloseAtOnce() {
-        Deliveries.Delivery delivery = deliveries.begin(9, false);
+        Deliveries.Delivery delivery = deliveries.begin(new Database(9), false);
         hasLeader = false;
         run(3_000);
         hasLeader = true;
@@ -112,7 +113,7 @@ class DeliveriesTest {
     })
     void aResetConfirmsAPopOnlyWithFurtherEvidence(
             String library, boolean blocks, int bytes, long replyMillis, long resetMillis, boolean confirms) {
-        Deliveries.Delivery delivery = deliveries.begin(9, blocks);
+        Deliveries.Delivery delivery = deliveries.begin(new Database(9), blocks);
         run(replyMillis);
         deliveries.buffered(delivery.replied(Reply.bulk("j".repeat(bytes))));
         write();
@@ -127,7 +128,7 @@ class DeliveriesTest {
     @CsvSource({"jedis, true", "'', false"})
     void aResetConfirmsNoPopIfAPauseHidesWhenTheClientLeft(String library, boolean pausesBeforeReply) {
         nanos += pausesBeforeReply ? 2_000 * Now.NANOS_PER_MILLI : 0;
-        deliveries.buffered(deliveries.begin(9, false).replied(Reply.bulk("job")));
+        deliveries.buffered(deliveries.begin(new Database(9), false).replied(Reply.bulk("job")));
         write();
         nanos += 2_000 * Now.NANOS_PER_MILLI;
 
@@ -139,7 +140,7 @@ class DeliveriesTest {
     @ParameterizedTest
     @CsvSource({"16, true, false", "20, true, true", "20, false, false"})
     void anIdleConnectionConfirmsAPopOnceTcpWouldHaveFailed(long minutes, boolean isWritten, boolean confirms) {
-        deliveries.buffered(deliveries.begin(9, false).replied(Reply.bulk("job")));
+        deliveries.buffered(deliveries.begin(new Database(9), false).replied(Reply.bulk("job")));
         if (isWritten) {
             write();
         }
@@ -169,7 +170,7 @@ class DeliveriesTest {
     @CsvSource({"2, 0", "3, 1"})
     void aConsumerThatResetsAfterSeveralEmptyPopsGetsNoDuplicate(int polls, int confirmed) {
         for (int poll = 0; poll < polls; poll++) {
-            deliveries.begin(9, false).replied(Reply.NULL);
+            deliveries.begin(new Database(9), false).replied(Reply.NULL);
             deliveries.reset(Bytes.EMPTY);
         }
 
@@ -191,7 +192,7 @@ class DeliveriesTest {
 
     @Test
     void theOldConnectionsOfARestartedMachineConfirmNothing() {
-        Deliveries.Delivery blocked = deliveries.begin(9, true);
+        Deliveries.Delivery blocked = deliveries.begin(new Database(9), true);
         popAndReset("redis-py", "a");
         run(1_000);
         deliveries.buffered(blocked.replied(Reply.bulk("a")));
@@ -209,7 +210,8 @@ class DeliveriesTest {
         FakeConnection connection = new FakeConnection(new FakeKeyspace());
         var shared = new PartitionQueues.Shared((_, step) -> step.run(), 0);
         var memory = FakeConnection.SETTINGS.memory().open(connection);
-        var mode = new Call.Mode(9, Caller.ANONYMOUS, Call.Kind.WRITE, List.of(), false, Call.NEVER_CANCELLED);
+        var mode = new Call.Mode(
+                new Database(9), Caller.ANONYMOUS, Call.Kind.WRITE, List.of(), false, Call.NEVER_CANCELLED);
         return new PartitionQueues(connection.client.gateway(), shared, memory, 1, () -> {})
                 .newCall(
                         0,
@@ -219,12 +221,12 @@ class DeliveriesTest {
 
     private void popAndReset(String library, String element) {
         Deliveries connection = new Deliveries(redelivery);
-        replyAndReset(connection, connection.begin(9, false), library, element);
+        replyAndReset(connection, connection.begin(new Database(9), false), library, element);
     }
 
     private void popAndReset(String library, String pop, String element) {
         Deliveries connection = new Deliveries(redelivery);
-        Deliveries.Delivery delivery = connection.begin(9, false);
+        Deliveries.Delivery delivery = connection.begin(new Database(9), false);
         delivery.wrap(call(pop));
         replyAndReset(connection, delivery, library, element);
     }

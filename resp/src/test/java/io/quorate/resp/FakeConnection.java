@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
@@ -75,7 +76,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
             AccessService access,
             SharedState shared,
             ClientMemory memory) {
-        var off = new DiscoverySettings(Map.of(), Map.of(), () -> 0, true, "default");
+        var off = new DiscoverySettings(Map.of(), Map.of(), () -> Numbering.DEFAULT, true, "default");
         return settings(
                 port,
                 strictMultikey,

@@ -24,6 +24,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.MetadataLog.Activity;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
 import io.quorate.core.log.Space;
@@ -40,7 +41,6 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.PartitionView;
@@ -65,7 +65,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -261,7 +260,7 @@ final class FakeKeyspace implements WorkerService {
                         script.sha1(),
                         FakeConnection.SCRIPTS.find(script.sha1()).orElseThrow()));
         var scope = new CommandEngine.Scope(
-                "", Permissions.ALL, programs, key -> partitioning.of(key) == request.partition(), OptionalInt.empty());
+                "", Permissions.ALL, programs, key -> partitioning.of(key) == request.partition(), Optional.empty());
         List<Reply> replies = new ArrayList<>();
         long before = index;
         long publishedIndex = 0;
@@ -318,7 +317,9 @@ final class FakeKeyspace implements WorkerService {
         @Override
         public Page page(Bytes prefix, Bytes from, int limit) {
             List<Bytes> keys = records.tailMap(from).keySet().stream()
-                    .filter(key -> key.startsWith(prefix) && current(key).isPresent())
+                    .filter(key -> key.startsWith(prefix)
+                            && Key.isKey(key)
+                            && current(key).isPresent())
                     .toList();
             return new Page(
                     keys.stream().limit(limit).toList(),
@@ -341,7 +342,8 @@ final class FakeKeyspace implements WorkerService {
         }
         KeyTally tally = new KeyTally(List.of(), false);
         records.forEach((key, record) -> {
-            if (partitioning.of(key) == request.partition() && key.startsWith(Databases.prefix(request.database()))) {
+            if (partitioning.of(key) == request.partition()
+                    && key.startsWith(request.database().prefix())) {
                 tally.add(Space.KEYS, key, RecordCodecV1.encode(record), 1);
             }
         });

@@ -8,6 +8,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import io.quorate.platform.heap.ClientMemory;
 import io.quorate.resp.client.ClientRegistry;
@@ -74,7 +75,7 @@ final class FakeWorkers {
         offered = new DiscoverySettings(
                 Map.of(ServerMode.SENTINEL, 2, ServerMode.CLUSTER, 3, ServerMode.REPLICA, 0),
                 Map.of("mymaster", 0),
-                () -> 16,
+                () -> new Numbering(16),
                 sentinelAuth,
                 "ann");
         for (String id : IDS) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Caller;
+import io.quorate.core.key.Database;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.scan.KeyCount;
 import io.quorate.resp.scan.KeyCount.Count;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** The sharing and rate limiting of the key count. */
 class KeyCountTest {
-    private static final Optional<List<Count>> ONE = Optional.of(List.of(new Count(0, 1, 0)));
-    private static final Optional<List<Count>> TWO = Optional.of(List.of(new Count(0, 2, 0)));
+    private static final Optional<List<Count>> ONE = Optional.of(List.of(new Count(Database.SHARDED, 1, 0)));
+    private static final Optional<List<Count>> TWO = Optional.of(List.of(new Count(Database.SHARDED, 2, 0)));
 
     private final FakeKeyspace keyspace = new FakeKeyspace();
     private final Deque<Runnable> scans = new ArrayDeque<>();

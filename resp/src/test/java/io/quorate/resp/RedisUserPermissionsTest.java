@@ -9,6 +9,7 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.resp.command.CommandTable;
@@ -61,7 +62,7 @@ class RedisUserPermissionsTest {
                 new Arguments(Stream.of(line.split(" ")).map(Bytes::utf8).toList());
         CommandSpec<?> spec = CommandTable.find(command.at(0)).orElseThrow();
 
-        assertThat(spec.isPermitted(command, permissions) && spec.isAllowed(command, 1, permissions))
+        assertThat(spec.isPermitted(command, permissions) && spec.isAllowed(command, new Database(1), permissions))
                 .isEqualTo(isAllowed);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.peers.SharedCursors;
@@ -44,12 +45,12 @@ class ScanCursorTest {
         SharedCursors cursors = workers.settings(leader).shared().cursors();
         workers.keyspace.environment = new RedisEnvironment() {
             @Override
-            public Optional<Bytes> scanPosition(int database, long cursor) {
+            public Optional<Bytes> scanPosition(Database database, long cursor) {
                 return cursors.find(database, cursor).map(Position::from);
             }
 
             @Override
-            public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
+            public Optional<Long> scanCursor(Database database, long previous, Optional<Bytes> next) {
                 return Optional.of(cursors.advance(database, previous, next.map(ScanCursorTest::position)));
             }
         };
@@ -117,7 +118,7 @@ class ScanCursorTest {
         String slow = inScript("w1", "0").split(" ", 2)[0];
         long fast = 0;
         for (int page = 0; page < 3 * SharedCursors.MAX_CURSORS; page++) {
-            fast = cursors.advance(16, fast, Optional.of(position(Bytes.utf8("k" + page))));
+            fast = cursors.advance(new Database(16), fast, Optional.of(position(Bytes.utf8("k" + page))));
         }
         assertThat(iterate(slow, (_, cursor) -> inScript("w2", cursor))).isEqualTo(KEYS.subList(1_000, KEYS.size()));
     }

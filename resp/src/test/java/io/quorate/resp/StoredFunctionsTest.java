@@ -3,7 +3,8 @@ package io.quorate.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Partitioner;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.resp.discovery.ServerMode;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class StoredFunctionsTest {
     @Test
     void aForeignValueInTheKeyOfTheLibrariesIsReplaced() {
         FakeWorkers workers = new FakeWorkers(Partitioner.SHA256);
-        workers.keyspace.store(ReservedKeys.FUNCTIONS.toString(), "1");
+        workers.keyspace.store(InternalRecord.FUNCTIONS.in(Database.SHARDED).toString(), "1");
         FakeConnection client = workers.connect("w1", ServerMode.STANDALONE);
 
         assertThat(workers.call(

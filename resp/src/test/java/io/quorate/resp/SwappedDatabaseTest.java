@@ -35,7 +35,6 @@ class SwappedDatabaseTest {
 
         assertThat(workers.keyspace.records.keySet())
                 .map(Bytes::toString)
-                .filteredOn(key -> !key.endsWith("}"))
                 .containsExactly("0", "b", "{redis:16}16", "{redis:16}a", "{redis:16}c");
         assertThat(client.call("CLIENT INFO")).contains(" db=0 ");
         assertThat(workers.call(client, "INFO keyspace")).containsSubsequence("db0:keys=3", "db16:keys=2");

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.core.key.Database;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.DeclaredKeys;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A key that is empty, too long or reserved reads as missing. Only creating it is an error. */
+/** A key that is too long reads as missing, and only creating it is an error. The empty key and other unusual ones work. */
 class UnstorableKeysTest {
     private static final RedisSettings STRICT = FakeConnection.settings(7_001, true, false, AccessService.OPEN);
 
@@ -86,11 +85,11 @@ class UnstorableKeysTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void everyCommandTreatsItLikeAMissingKeyUnlessItCreatesIt(int database) {
+    void everyCommandTreatsAnUnusualKeyLikeAnyOther(int database) {
         List<String> keys = List.of(
                 "",
-                TOO_LONG.substring(Databases.prefix(database).length()),
-                (database == 0 ? ReservedKeys.FUNCTIONS : ReservedKeys.LEASES).toString());
+                TOO_LONG.substring(new Database(database).prefix().length()),
+                database == 0 ? ".quorate-functions" : ".quorate-delivery-leases");
         List<String> failures = new ArrayList<>();
         for (CommandSpec<?> spec : LeaderCommands.all()) {
             // Other tests cover WATCH, and MOVE, which needs a transaction across partitions.
@@ -117,29 +116,44 @@ class UnstorableKeysTest {
     private static void compare(
             int database, CommandSpec<?> spec, List<String> call, List<String> keys, List<String> failures) {
         Result ofMissing = run(database, spec, call, MISSING);
-        boolean creates = ofMissing.keys().contains(Databases.stored(database, Bytes.utf8(MISSING)));
+        boolean creates = ofMissing.keys().contains(stored(database, MISSING));
         for (String key : keys) {
             Result result = run(database, spec, call, key);
-            boolean isRight = creates
-                    ? result.reply().matches("-ERR (a|the) key .*")
-                            && result.keys()
-                                    .equals(run(database, spec, List.of(), key).keys())
-                    : result.equals(ofMissing);
+            boolean isRight = new Database(database).canHold(Bytes.utf8(key))
+                    ? worksLike(ofMissing, result, stored(database, key), creates)
+                    : creates
+                            ? result.reply().matches("-ERR the key is longer .*")
+                                    && result.keys()
+                                            .equals(run(database, spec, List.of(), key)
+                                                    .keys())
+                            : result.equals(ofMissing);
             if (!isRight) {
                 failures.add(call + " with a key of " + key.length() + " bytes: " + result);
             }
         }
     }
 
+    private static Bytes stored(int database, String name) {
+        return new Database(database).stored(Bytes.utf8(name));
+    }
+
+    /** Such a key has no hash tag, so in the sharded database it may be in another partition than the command's other keys. */
+    private static boolean worksLike(Result ofMissing, Result result, Bytes stored, boolean creates) {
+        return (Database.of(stored).isSharded() && result.reply().startsWith("-CROSSSLOT"))
+                || (result.reply().equals(ofMissing.reply()) && result.keys().contains(stored) == creates);
+    }
+
     @Test
-    void theRecordsUnderSuchNamesAreNeitherReadNorDeleted() {
+    void internalRecordsAreNeitherReadNorDeletedByTheirNames() {
         FakeKeyspace cluster = new FakeKeyspace();
         FakeConnection connection = new FakeConnection(cluster);
-        cluster.store(ReservedKeys.FUNCTIONS.toString(), "1");
-        cluster.store("{redis:1}" + ReservedKeys.LEASES, "1");
-        assertThat(connection.call("GETDEL " + ReservedKeys.FUNCTIONS)).isEqualTo("$-1");
-        connection.send("SELECT 1", "SET k v", "MOVE '' 2", "DEL '' " + ReservedKeys.LEASES);
-        assertThat(connection.replies()).isEqualTo("+OK +OK :0 :0");
+        cluster.store(".quorate-functions", "1");
+        cluster.store("{redis:1}.quorate-delivery-leases", "1");
+        cluster.store("{redis:1}", "1");
+
+        assertThat(connection.call("GETDEL .quorate-functions")).isEqualTo("$-1");
+        connection.send("SELECT 1", "SET k v", "DEL '' .quorate-delivery-leases");
+        assertThat(connection.replies()).isEqualTo("+OK +OK :0");
         assertThat(cluster.records).hasSize(4);
     }
 
@@ -147,12 +161,12 @@ class UnstorableKeysTest {
     @ValueSource(ints = {0, 1})
     void watchingItNeverAbortsATransaction(int database) {
         FakeConnection connection = new FakeConnection(new FakeKeyspace(), STRICT, FakeConnection.newRegistry());
-        assertThat(Stream.of("SELECT " + database, "WATCH ''", "WATCH '' k " + TOO_LONG, "SET {k}2 v", "MULTI")
+        assertThat(Stream.of("SELECT " + database, "WATCH " + TOO_LONG, "WATCH k " + TOO_LONG, "SET {k}2 v", "MULTI")
                         .map(connection::call))
                 .containsOnly("+OK");
         connection.call("SET k v");
         assertThat(connection.call("EXEC")).isEqualTo("*1 +OK");
-        connection.send("WATCH '' k", "SET k w", "MULTI");
+        connection.send("WATCH " + TOO_LONG + " k", "SET k w", "MULTI");
         connection.replies();
         assertThat(connection.call("EXEC")).isEqualTo("*-1");
     }
@@ -167,11 +181,11 @@ class UnstorableKeysTest {
     @Test
     void anMsetThatIsSplitWritesNothing() {
         FakeKeyspace cluster = new FakeKeyspace();
-        StringBuilder line = new StringBuilder("MSET '' v");
+        StringBuilder line = new StringBuilder("MSET " + TOO_LONG + " v");
         for (int key = 0; key < 2_000; key++) {
             line.append(" k").append(key).append(" v");
         }
-        assertThat(new FakeConnection(cluster).call(line.toString())).startsWith("-ERR a key has at least one byte");
+        assertThat(new FakeConnection(cluster).call(line.toString())).startsWith("-ERR the key is longer than");
         assertThat(cluster.records).isEmpty();
     }
 
@@ -180,15 +194,23 @@ class UnstorableKeysTest {
         FakeKeyspace cluster = new FakeKeyspace();
         FakeConnection connection = new FakeConnection(cluster);
         connection.call("MGET a '' b c " + TOO_LONG);
-        connection.send("MULTI", "SET a ''", "SET c ''", "SET d ''", "SREM '' ''", "EXEC");
-        connection.send("MULTI", "GET a", "GET c", "GET d", "EVAL 'return 1' 1 ''", "EXEC");
-        connection.send("COPY a '' DB 1", "COPY '' a DB 1", "SELECT 1", "MOVE " + TOO_LONG.substring(1) + " 0");
+        connection.send("MULTI", "SET a ''", "SET c ''", "SET d ''", "SREM " + TOO_LONG + " ''", "EXEC");
+        connection.send("MULTI", "GET a", "GET c", "GET d", "EVAL 'return 1' 1 " + TOO_LONG, "EXEC");
+        connection.send("COPY " + TOO_LONG + " a DB 1", "SELECT 1", "MOVE " + TOO_LONG.substring(1) + " 0");
+
         assertThat(cluster.runs.stream().filter(run -> run.spansPartitions()))
                 .hasSize(4)
-                .allSatisfy(run -> assertThat(DeclaredKeys.of(
-                                LeaderCommands.ENGINE, run.atomicCommands().getFirst(), run.database()))
-                        .allMatch(key -> !key.isEmpty() && key.length() <= Limits.MAX_KEY_BYTES));
-        assertThat(cluster.runs.get(1).atomicCommands().getFirst().commands())
-                .allMatch(command -> command.at(2).isEmpty());
+                .allSatisfy(run -> {
+                    TransactionPlan plan = TransactionPlan.of(
+                            LeaderCommands.ENGINE,
+                            run.atomicCommands().getFirst(),
+                            run.database(),
+                            cluster.partitioning,
+                            true);
+                    assertThat(plan.partitions())
+                            .contains(run.partition())
+                            .flatMap(plan::uses)
+                            .allMatch(use -> !use.key().isEmpty() && use.key().length() <= Limits.MAX_KEY_BYTES);
+                });
     }
 }

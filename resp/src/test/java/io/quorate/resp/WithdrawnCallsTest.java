@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.Database;
 import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
@@ -22,7 +23,6 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,8 @@ class WithdrawnCallsTest {
         }
 
         void send(List<RedisBatch.Script> scripts, String... names) {
-            var mode = new Call.Mode(0, Caller.ANONYMOUS, Call.Kind.WRITE, scripts, false, Call.NEVER_CANCELLED);
+            var mode = new Call.Mode(
+                    Database.SHARDED, Caller.ANONYMOUS, Call.Kind.WRITE, scripts, false, Call.NEVER_CANCELLED);
             for (String name : names) {
                 queues.add(queues.newCall(0, mode, new Arguments(List.of(Bytes.utf8(name)))), replies::add);
             }
@@ -119,7 +120,7 @@ class WithdrawnCallsTest {
     void theSourceOfAScriptDoesNotFillTheSendWindow() {
         callbacks.remove().accept(new RedisOutcome.Unknown());
         var script = new RedisBatch.Script(
-                Bytes.utf8("0".repeat(40)), Optional.of(Bytes.wrap(new byte[100_000])), OptionalInt.empty());
+                Bytes.utf8("0".repeat(40)), Optional.of(Bytes.wrap(new byte[100_000])), Optional.empty());
         staying.send(List.of(script), Collections.nCopies(1_000, "x").toArray(String[]::new));
         flushes.forEach(Runnable::run);
         assertThat(batches.getLast().atomicCommands()).hasSizeGreaterThan(980);

@@ -2,14 +2,13 @@ package io.quorate.search;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.redis.search.FieldType;
 import io.quorate.redis.search.IndexDefinition;
 import io.quorate.redis.search.IndexInfo.Failures;
@@ -115,7 +114,7 @@ final class DerivedIndex {
         }
     }
 
-    final int database;
+    final Database database;
     final Layout layout;
     final Path path;
     final IndexStatistics statistics = new IndexStatistics();
@@ -154,7 +153,8 @@ final class DerivedIndex {
     private long sizeBytes;
     private boolean isMerging;
 
-    DerivedIndex(int database, IndexDefinition definition, Path path, LuceneSearch.Settings settings, Semaphore caches)
+    DerivedIndex(
+            Database database, IndexDefinition definition, Path path, LuceneSearch.Settings settings, Semaphore caches)
             throws CommandException {
         this.database = database;
         this.layout = new Layout(definition);
@@ -165,7 +165,7 @@ final class DerivedIndex {
         for (Bytes prefix : new TreeSet<>(definition.prefixes())) {
             if (prefixes.isEmpty() || !prefix.startsWith(prefixes.getLast())) {
                 prefixes.add(prefix);
-                storedPrefixes.add(Databases.stored(database, prefix));
+                storedPrefixes.add(database.storedPrefix(prefix));
             }
         }
     }
@@ -278,12 +278,11 @@ final class DerivedIndex {
 
     /** Returns a key's record, unless no listing shows it. */
     private Optional<Record> find(Snapshot snapshot, Bytes key) {
-        if (!Databases.canHold(database, key)) {
+        if (!database.canHold(key)) {
             return Optional.empty();
         }
-        Bytes stored = Databases.stored(database, key);
-        return snapshot.key(stored)
-                .filter(record -> !ReservedKeys.matches(stored) && !StagingKeys.isUpload(stored, record));
+        Bytes stored = database.stored(key);
+        return snapshot.key(stored).filter(_ -> Key.isKey(stored));
     }
 
     private boolean lacksSpace(SearchEngine.Changes changes) {
@@ -350,10 +349,10 @@ final class DerivedIndex {
             }
             boolean isBlind = changes.keys().size() >= BLIND_KEYS && !hasVectors;
             Set<Bytes> changed = new LinkedHashSet<>(changes.keys());
-            absent.due(snapshot.timeMillis()).forEach(key -> changed.add(Databases.stored(database, key)));
+            absent.due(snapshot.timeMillis()).forEach(key -> changed.add(database.stored(key)));
             for (Bytes storedKey : changed) {
                 if (covers(storedKey)) {
-                    equalize(Databases.clientKey(database, storedKey), isBlind);
+                    equalize(database.name(storedKey), isBlind);
                 }
             }
             // An index that is new or small is complete after its first update, even on a slow machine.
@@ -380,20 +379,19 @@ final class DerivedIndex {
         private Optional<Bytes> repair(Bytes from, Set<Bytes> equalized) throws IOException {
             Bytes prefix =
                     prefixes.stream().filter(from::startsWith).findFirst().orElseThrow();
-            PartitionView.Page stored =
-                    snapshot.list(Databases.stored(database, prefix), Databases.stored(database, from));
+            PartitionView.Page stored = snapshot.list(database.storedPrefix(prefix), database.storedPrefix(from));
             List<Bytes> known = indexed().list(prefix, from, REPAIR_KEYS);
             Optional<Bytes> next = Stream.concat(
-                            stored.next().map(key -> Databases.clientKey(database, key)).stream(),
+                            stored.next().map(database::namePrefix).stream(),
                             known.size() == REPAIR_KEYS
                                     ? Stream.of(known.getLast().successor())
                                     : Stream.empty())
                     .min(Comparator.naturalOrder());
             NavigableSet<Bytes> keys = new TreeSet<>(known);
-            stored.keys().forEach(key -> keys.add(Databases.clientKey(database, key)));
+            stored.keys().forEach(key -> keys.add(database.name(key)));
             for (Bytes key : next.isPresent() ? keys.headSet(next.get()) : keys) {
                 repairedKeys++;
-                if (!equalized.contains(Databases.stored(database, key))) {
+                if (!equalized.contains(database.stored(key))) {
                     equalize(key, false);
                 }
             }

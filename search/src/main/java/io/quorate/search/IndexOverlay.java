@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.search.index.Indexed;
 import io.quorate.search.index.Layout;
 import java.io.IOException;
@@ -98,7 +97,7 @@ final class IndexOverlay {
     }
 
     private void replace(Bytes storedKey) throws IOException, CommandException {
-        Bytes key = Databases.clientKey(index.database, storedKey);
+        Bytes key = index.database.name(storedKey);
         Term term = new Term(Layout.KEY, new BytesRef(key.toArray()));
         for (LeafReader segment : segments) {
             hide(segment, term);

@@ -2,6 +2,7 @@ package io.quorate.search;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.SearchEngine;
@@ -9,7 +10,6 @@ import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.search.Content;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * @param closer runs what may block
  */
 record IndexView(
-        Map<Integer, Map<Bytes, DerivedIndex>> names,
+        Map<Database, Map<Bytes, DerivedIndex>> names,
         Map<DerivedIndex, DerivedIndex.State> states,
         KeyRanges covered,
         Cursors cursors,
@@ -158,7 +158,7 @@ record IndexView(
 
     private static boolean mayReadAll(DerivedIndex index, SearchEngine.Query query) {
         return index.prefixes.stream()
-                .allMatch(prefix -> query.scope().permissions().canRead(Databases.stored(index.database, prefix)));
+                .allMatch(prefix -> query.scope().permissions().canRead(index.database.storedPrefix(prefix)));
     }
 
     @Override
@@ -201,7 +201,7 @@ record IndexView(
 
         @Override
         public Optional<Content> load(Bytes key) throws CommandException {
-            Optional<Record> record = snapshot.key(Databases.stored(index.database, key));
+            Optional<Record> record = snapshot.key(index.database.stored(key));
             return record.isEmpty()
                     ? Optional.empty()
                     : StoredContent.load(snapshot, record.get(), definition().isJson(), settings.maxKeyBytes())
@@ -212,7 +212,7 @@ record IndexView(
         public Optional<Predicate<Bytes>> readable() {
             return mayReadAll(index, query)
                     ? Optional.empty()
-                    : Optional.of(key -> query.scope().permissions().canRead(Databases.stored(index.database, key)));
+                    : Optional.of(key -> query.scope().permissions().canRead(index.database.stored(key)));
         }
 
         @Override

@@ -3,14 +3,14 @@ package io.quorate.search;
 import io.quorate.api.Bytes;
 import io.quorate.core.Checksums;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexDefinition;
 import java.io.IOException;
@@ -28,7 +28,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.lucene.util.IOUtils;
 import org.slf4j.Logger;
@@ -46,9 +45,8 @@ final class PartitionIndexes {
     /** How long an update continues repairs. Queries on other indexes wait for it. */
     private static final long REPAIR_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
-    private static final List<Bytes> CATALOG_KEYS = IntStream.range(0, Databases.COUNT)
-            .mapToObj(database -> Databases.stored(database, ReservedKeys.INDEXES))
-            .toList();
+    private static final List<Bytes> CATALOG_KEYS =
+            Database.UNSHARDED.stream().map(InternalRecord.INDEXES::in).toList();
 
     private final Path directory;
     private final LuceneSearch.Settings settings;
@@ -56,7 +54,7 @@ final class PartitionIndexes {
     private final Semaphore caches;
 
     /** The indexes of each database, by their names and aliases. */
-    private final Map<Integer, Map<Bytes, DerivedIndex>> names = new TreeMap<>();
+    private final Map<Database, Map<Bytes, DerivedIndex>> names = new TreeMap<>();
 
     private volatile List<DerivedIndex> indexes = List.of();
     private KeyRanges covered = KeyRanges.NONE;
@@ -73,9 +71,9 @@ final class PartitionIndexes {
 
     synchronized SearchEngine.View update(Snapshot snapshot, SearchEngine.Changes changes, Executor closer) {
         deleteIfDropped();
-        List<Integer> redefined = IntStream.range(1, Databases.COUNT)
-                .filter(database -> changes.isIncomplete() || changes.keys().contains(CATALOG_KEYS.get(database)))
-                .boxed()
+        List<Database> redefined = CATALOG_KEYS.stream()
+                .filter(key -> changes.isIncomplete() || changes.keys().contains(key))
+                .map(Database::of)
                 .toList();
         if (!redefined.isEmpty() && !isClosed) {
             redefined.forEach(database -> readCatalog(database, snapshot));
@@ -96,8 +94,8 @@ final class PartitionIndexes {
         return view;
     }
 
-    private void readCatalog(int database, Snapshot snapshot) {
-        IndexCatalog catalog = snapshot.key(CATALOG_KEYS.get(database))
+    private void readCatalog(Database database, Snapshot snapshot) {
+        IndexCatalog catalog = snapshot.key(InternalRecord.INDEXES.in(database))
                 .flatMap(record -> IndexCatalog.decode(record.value()))
                 .orElseGet(IndexCatalog::empty);
         Map<Bytes, DerivedIndex> before = names.getOrDefault(database, Map.of());
@@ -122,10 +120,10 @@ final class PartitionIndexes {
     }
 
     /** Indexes with the same definition have the same content, so the definition names the directory. */
-    private static String nameOf(int database, Arguments create) {
+    private static String nameOf(Database database, Arguments create) {
         BytePacker packed = new BytePacker(Long.SIZE).varint(LAYOUT_VERSION);
         create.argv().forEach(packed::string);
-        return database + "-" + HexFormat.of().formatHex(Checksums.sha256(packed.toBytes()), 0, NAME_BYTES);
+        return database.code() + "-" + HexFormat.of().formatHex(Checksums.sha256(packed.toBytes()), 0, NAME_BYTES);
     }
 
     /** Closes the indexes that no catalog has any longer, and deletes all directories but those of the others. */
@@ -138,7 +136,7 @@ final class PartitionIndexes {
         });
         indexes = List.copyOf(defined);
         covered = KeyRanges.withPrefixes(indexes.stream()
-                .flatMap(index -> index.prefixes.stream().map(prefix -> Databases.stored(index.database, prefix)))
+                .flatMap(index -> index.prefixes.stream().map(index.database::storedPrefix))
                 .toList());
         if (!Files.isDirectory(directory)) {
             return;

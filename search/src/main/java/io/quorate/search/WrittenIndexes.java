@@ -1,25 +1,25 @@
 package io.quorate.search;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.port.SearchEngine.Snapshot;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexDefinition;
 import io.quorate.search.index.Indexed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
@@ -35,7 +35,7 @@ final class WrittenIndexes {
     /** The stored keys in the order of the writes. Each overlay has read a part of them. */
     private final List<Bytes> written = new ArrayList<>();
 
-    private final BitSet redefined = new BitSet();
+    private final Set<Database> redefined = new TreeSet<>();
     private final Map<DerivedIndex, IndexOverlay> overlays = new HashMap<>();
     private final List<DerivedIndex> created = new ArrayList<>();
 
@@ -47,18 +47,16 @@ final class WrittenIndexes {
 
     void add(List<Bytes> storedKeys) {
         written.addAll(storedKeys);
-        storedKeys.stream()
-                .filter(key -> ReservedKeys.holdsIndexes(0, key))
-                .forEach(key -> redefined.set(Databases.of(key)));
+        storedKeys.stream().filter(InternalRecord.INDEXES::is).forEach(key -> redefined.add(Database.of(key)));
     }
 
     /** @param name that of the index or of an alias */
-    Optional<DerivedIndex> find(int database, Bytes name) throws CommandException {
+    Optional<DerivedIndex> find(Database database, Bytes name) throws CommandException {
         Map<Bytes, DerivedIndex> known = view.names().getOrDefault(database, Map.of());
-        if (!redefined.get(database) && known.containsKey(name)) {
+        if (!redefined.contains(database) && known.containsKey(name)) {
             return Optional.of(known.get(name));
         }
-        Optional<Arguments> create = snapshot.key(Databases.stored(database, ReservedKeys.INDEXES))
+        Optional<Arguments> create = snapshot.key(InternalRecord.INDEXES.in(database))
                 .flatMap(record -> IndexCatalog.decode(record.value()))
                 .flatMap(catalog -> catalog.resolve(name).map(catalog.definitions()::get));
         if (create.isEmpty()) {
@@ -66,8 +64,8 @@ final class WrittenIndexes {
         }
         IndexDefinition definition = IndexDefinition.parse(create.get());
         Optional<DerivedIndex> same = Stream.concat(known.values().stream(), created.stream())
-                .filter(index ->
-                        index.database == database && index.layout.definition().equals(definition))
+                .filter(index -> index.database.equals(database)
+                        && index.layout.definition().equals(definition))
                 .findAny();
         if (same.isEmpty()) {
             // It is never updated, so it has no files.
@@ -89,7 +87,7 @@ final class WrittenIndexes {
     }
 
     private void addIfMember(DerivedIndex index, Bytes stored, Set<Bytes> members) throws CommandException {
-        Bytes key = Databases.clientKey(index.database, stored);
+        Bytes key = index.database.name(stored);
         if (!budget.retain(KEY_BYTES + (long) key.length()) || !budget.charge(0)) {
             throw new CommandException(budget.failure().text());
         }

@@ -8,19 +8,19 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.search.IndexCatalog;
 import java.io.IOException;
@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -103,7 +102,7 @@ class LuceneSearchTest {
         }
 
         @Override
-        public long countKeys(int database) {
+        public long countKeys(Database database) {
             return records.size();
         }
     }
@@ -140,7 +139,10 @@ class LuceneSearchTest {
     }
 
     private void put(Bytes key, @Nullable Value value, long expiresMillis) {
-        Bytes stored = Databases.stored(DATABASE, key);
+        putStored(new Database(DATABASE).stored(key), value, expiresMillis);
+    }
+
+    private void putStored(Bytes stored, @Nullable Value value, long expiresMillis) {
         records.compute(
                 stored,
                 (_, _) -> value == null
@@ -153,7 +155,7 @@ class LuceneSearchTest {
         IndexCatalog catalog = IndexCatalog.empty();
         catalog.definitions()
                 .put(Bytes.utf8("index"), command("FT.CREATE index ON JSON PREFIX 3 b: a: a:1 SCHEMA " + schema));
-        put(ReservedKeys.INDEXES, catalog.encode(), Record.NEVER);
+        putStored(InternalRecord.INDEXES.in(new Database(DATABASE)), catalog.encode(), Record.NEVER);
     }
 
     private void write(int count) {
@@ -200,9 +202,9 @@ class LuceneSearchTest {
     }
 
     private static Optional<Reply> query(SearchEngine.View view, Keys keys, String line) {
-        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty());
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, Optional.empty());
         return view.open(keys, UNLIMITED)
-                .query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), List.of())
+                .query(new SearchEngine.Query(new Database(DATABASE), command(line), scope, true, false), List.of())
                 .map(reply -> reply instanceof Reply.Versioned both ? both.resp2() : reply);
     }
 
@@ -227,7 +229,7 @@ class LuceneSearchTest {
                 .items();
         assertThat(found.stream()
                         .skip(1)
-                        .map(key -> Databases.stored(DATABASE, ((Reply.Bulk) key).bytes()))
+                        .map(key -> new Database(DATABASE).stored(((Reply.Bulk) key).bytes()))
                         .sorted())
                 .isNotEmpty()
                 .isEqualTo(scanned.stream().map(Map.Entry::getKey).toList());
@@ -261,7 +263,7 @@ class LuceneSearchTest {
         define("$.color AS color TAG");
         SearchEngine.View earlier = build();
         Keys earlierKeys = snapshot();
-        assertThat(earlier.covered().contains(Databases.stored(DATABASE, Bytes.utf8("c:2"))))
+        assertThat(earlier.covered().contains(new Database(DATABASE).stored(Bytes.utf8("c:2"))))
                 .isFalse();
         for (int round = 1; round <= 60; round++) {
             write(round % 5 == 0 ? KEYS / 2 : random.nextInt(3) * random.nextInt(100));
@@ -336,7 +338,7 @@ class LuceneSearchTest {
                         throw new OutOfMemoryError();
                     }
                     isLoading.set(method.getName().equals("key")
-                            && arguments[0].equals(Databases.stored(DATABASE, Bytes.utf8(key))));
+                            && arguments[0].equals(new Database(DATABASE).stored(Bytes.utf8(key))));
                     return method.invoke(keys, arguments);
                 });
     }
@@ -393,8 +395,8 @@ class LuceneSearchTest {
         write(KEYS);
         define("$.color AS color TAG");
         SearchEngine.View view = build();
-        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty());
-        var query = new SearchEngine.Query(DATABASE, command("FT.SEARCH index *"), scope, true, false);
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, Optional.empty());
+        var query = new SearchEngine.Query(new Database(DATABASE), command("FT.SEARCH index *"), scope, true, false);
         for (Throwable failure : List.of(new OutOfMemoryError(), new IllegalArgumentException())) {
             var failing = (SearchEngine.Snapshot) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {SearchEngine.Snapshot.class}, (_, _, _) -> {
@@ -411,13 +413,14 @@ class LuceneSearchTest {
     private void defineHashes(String definition) {
         IndexCatalog catalog = IndexCatalog.empty();
         catalog.add(command("FT.CREATE index " + definition));
-        put(ReservedKeys.INDEXES, catalog.encode(), Record.NEVER);
+        putStored(InternalRecord.INDEXES.in(new Database(DATABASE)), catalog.encode(), Record.NEVER);
     }
 
     /** Stores a hash, in which the field {@code brief} expires after 100 ms. */
     private void putHash(Bytes key, Map<String, String> fields, long expiresMillis) {
         var keyspace = new Keyspace(
-                new Keyspace.Context(DATABASE, nowMillis, 1 << 20, KeyspaceEvents.NONE, RedisEnvironment.NONE),
+                new Keyspace.Context(
+                        new Database(DATABASE), nowMillis, 1 << 20, KeyspaceEvents.NONE, RedisEnvironment.NONE),
                 new PartitionView() {
                     @Override
                     public Optional<Record> unexpired(Bytes storedKey) {
@@ -468,7 +471,7 @@ class LuceneSearchTest {
         settle(this::snapshot).close();
         putHash(Bytes.utf8("user:7"), Map.of("t", "x"), Record.NEVER);
         putHash(Bytes.utf8("user:7.quorate-upload." + "0".repeat(32)), Map.of("t", "x"), nowMillis + 1);
-        putHash(ReservedKeys.ofMigration(0).getFirst(), Map.of("t", "x"), Record.NEVER);
+        putHash(InternalRecord.ofMigration(0).getFirst(), Map.of("t", "x"), Record.NEVER);
         assertThat(keys(settle(this::snapshot), "*")).isEqualTo("[1, user:7]");
     }
 
@@ -511,7 +514,7 @@ class LuceneSearchTest {
                     return method.invoke(UNLIMITED, arguments);
                 });
         SearchEngine.Session session = view.open(new Keys(records, nowMillis, () -> {}), allowance);
-        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty());
+        var scope = new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, Optional.empty());
         for (int round = 0; round < 50; round++) {
             write(10);
             if (round == 40) {
@@ -522,7 +525,9 @@ class LuceneSearchTest {
             check(
                     view,
                     snapshot(),
-                    line -> session.query(new SearchEngine.Query(DATABASE, command(line), scope, true, false), written)
+                    line -> session.query(
+                                    new SearchEngine.Query(new Database(DATABASE), command(line), scope, true, false),
+                                    written)
                             .map(reply -> ((Reply.Versioned) reply).resp2()));
         }
         assertThat(reserved).hasValueLessThan(10 << 20);
@@ -544,7 +549,7 @@ class LuceneSearchTest {
         for (String name : List.of("x", "y", "z")) {
             catalog.definitions().put(Bytes.utf8(name), command("FT.CREATE " + name + " ON JSON SCHEMA $.a TAG"));
         }
-        put(ReservedKeys.INDEXES, catalog.encode(), Record.NEVER);
+        putStored(InternalRecord.INDEXES.in(new Database(DATABASE)), catalog.encode(), Record.NEVER);
         put(Bytes.utf8("a:0"), Value.document("{}"), Record.NEVER);
         update(snapshot(), true).close();
         assertThat(files().stream().map(Path::getParent).distinct()).hasSize(2);
@@ -561,7 +566,7 @@ class LuceneSearchTest {
         define("$.color AS color TAG");
         build().close();
         assertThat(directory.resolve("3")).isDirectory();
-        put(ReservedKeys.INDEXES, null, Record.NEVER);
+        putStored(InternalRecord.INDEXES.in(new Database(DATABASE)), null, Record.NEVER);
         assertThat(update(snapshot(), true).covered()).isEqualTo(KeyRanges.NONE);
         assertThat(directory).isEmptyDirectory();
     }

@@ -166,6 +166,7 @@ class ContractIT {
                     Optional.empty(),
                     Optional.empty(),
                     false,
+                    Optional.empty(),
                     Optional.empty());
             String body = new String(HeartbeatJson.write(heartbeat).toArray(), StandardCharsets.UTF_8);
             return client.sendJson("c1", "POST", "/heartbeat", body).status() == 200;

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Grant.Kind;
+import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
 import java.util.List;
 import java.util.stream.Stream;
@@ -90,6 +91,11 @@ public final class Permissions {
     /** Whether they may be written. */
     public boolean canWrite(Bytes prefix) {
         return writesAll || matchesAny(prefix, canWrite);
+    }
+
+    /** Whether FLUSHDB is allowed. */
+    public boolean canFlush(Database database) {
+        return admin || (!database.isSharded() && canWrite(database.prefix()));
     }
 
     /** Whether every command of the request is allowed. */

@@ -6,7 +6,7 @@ import java.util.List;
  * What a worker knows of migrations. The component names are JSON members.
  *
  * @param running those that report to this worker
- * @param readOnly the stored numbers of the databases that its leaders refuse to write
+ * @param readOnly the numbers of the databases that its leaders refuse to write
  */
 public record MigrationState(List<Report> running, List<Integer> readOnly) {
     public static final MigrationState NONE = new MigrationState(List.of(), List.of());

@@ -1,11 +1,11 @@
 package io.quorate.core.activity;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.DeclaredKeys;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
@@ -40,7 +40,7 @@ final class RequestCommands {
                 List.of(write.commands().get(index).key());
             case ClientRequest.Redis(RedisBatch batch) ->
                 DeclaredKeys.of(commands, batch.atomicCommands().get(index), batch.database(), MAX_KEYS).stream()
-                        .filter(key -> Databases.fits(0, key))
+                        .filter(key -> key.length() <= Limits.MAX_KEY_BYTES)
                         .toList();
             case ClientRequest.Scan _,
                     ClientRequest.Count _,

@@ -1,5 +1,6 @@
 package io.quorate.core.cluster;
 
+import io.quorate.core.key.Database;
 import io.quorate.core.key.Numbering;
 import java.util.Comparator;
 import java.util.List;
@@ -7,13 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The Redis settings that the cluster stores (ADR 83). A worker's own settings override them. The component
+ * The Redis settings that the cluster stores (ADR 83). A worker can override redelivery and flushing. The component
  * names are JSON member names.
  *
- * @param database the database that clients see as number 0, and vice versa
+ * @param database the number of the sharded database
  * @param redeliver whether every single-partition database has redelivery
- * @param limits in the order of their databases. An entry for database 0, which is sharded and has no
- *     limit, is the {@link #defaultLimit}.
+ * @param limits in the order of their databases. An entry for the sharded database, which has no limit, is the {@link #defaultLimit}.
  */
 public record RedisConfig(
         boolean profile, int database, boolean redeliver, boolean allowFlush, List<SizeLimit> limits) {
@@ -22,7 +22,7 @@ public record RedisConfig(
     /** Redis has the databases 0 to 15 by default, so no application uses this one. */
     private static final int PROFILE_DATABASE = 16;
 
-    private static final SizeLimit NO_DEFAULT = new SizeLimit(0, 0, SizeLimit.Policy.NOEVICTION);
+    private static final SizeLimit NO_DEFAULT = new SizeLimit(Database.SHARDED, 0, SizeLimit.Policy.NOEVICTION);
 
     public RedisConfig {
         limits = List.copyOf(limits);
@@ -37,17 +37,28 @@ public record RedisConfig(
         return number == 0 || number == redisDatabase ? redisDatabase - number : number;
     }
 
-    /** Turns a stored number into the one that tools show, or the reverse. Without the profile, they are the same. */
+    public int shown(Database stored) {
+        return shown(stored.code());
+    }
+
+    public SizeLimit limitOf(int code) {
+        return limitOf(new Database(code));
+    }
+
     public int shown(int number) {
         return profile ? swapped(number, database) : number;
     }
 
-    /** @param inUse the database that clients see as number 0 now, which the profile keeps unless it is the sharded one */
-    public RedisConfig withProfile(boolean isOn, int inUse) {
+    /** The profile keeps the number of the sharded database, unless that is 0. */
+    public RedisConfig withProfile(boolean isOn) {
         if (isOn == profile) {
             return this;
         }
-        return new RedisConfig(isOn, !isOn ? 0 : inUse == 0 ? PROFILE_DATABASE : inUse, isOn, isOn, limits);
+        return new RedisConfig(isOn, !isOn ? 0 : database == 0 ? PROFILE_DATABASE : database, isOn, isOn, limits);
+    }
+
+    public RedisConfig withDatabase(Optional<Integer> sharded) {
+        return with(sharded, Optional.empty(), Optional.empty());
     }
 
     /** Replaces the settings that are present. */
@@ -63,21 +74,23 @@ public record RedisConfig(
 
     /** Replaces the limit of a database, or the default. One of 0 bytes removes it, but the default keeps its policy. */
     public RedisConfig with(SizeLimit limit) {
-        Stream<SizeLimit> others = limits.stream().filter(each -> each.database() != limit.database());
+        Stream<SizeLimit> others =
+                limits.stream().filter(each -> !each.database().equals(limit.database()));
         return new RedisConfig(
                 profile,
                 database,
                 redeliver,
                 allowFlush,
                 Stream.concat(others, Stream.of(limit))
-                        .filter(each -> each.maxBytes() > 0 || (each.database() == 0 && !each.equals(NO_DEFAULT)))
-                        .sorted(Comparator.comparingInt(SizeLimit::database))
+                        .filter(each ->
+                                each.maxBytes() > 0 || (each.database().isSharded() && !each.equals(NO_DEFAULT)))
+                        .sorted(Comparator.comparing(SizeLimit::database))
                         .toList());
     }
 
     /** Redis's {@code maxmemory} and its policy: the limit of each single-partition database that has none of its own. */
     public SizeLimit defaultLimit() {
-        return entry(0).orElse(NO_DEFAULT);
+        return entry(Database.SHARDED).orElse(NO_DEFAULT);
     }
 
     /** The feature level from which a cluster can store these settings. */
@@ -88,21 +101,21 @@ public record RedisConfig(
     /** Replaces the parts of the default limit that are present. */
     public RedisConfig withDefaultLimit(Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy) {
         SizeLimit before = defaultLimit();
-        return with(new SizeLimit(0, maxBytes.orElse(before.maxBytes()), policy.orElse(before.policy())));
+        return with(
+                new SizeLimit(Database.SHARDED, maxBytes.orElse(before.maxBytes()), policy.orElse(before.policy())));
     }
 
-    public boolean hasOwnLimit(int storedDatabase) {
-        return storedDatabase > 0 && entry(storedDatabase).isPresent();
+    public boolean hasOwnLimit(Database database) {
+        return !database.isSharded() && entry(database).isPresent();
     }
 
     /** Returns the limit that applies to a database. */
-    public SizeLimit limitOf(int storedDatabase) {
-        SizeLimit limit =
-                storedDatabase == 0 ? NO_DEFAULT : entry(storedDatabase).orElseGet(this::defaultLimit);
-        return new SizeLimit(storedDatabase, limit.maxBytes(), limit.policy());
+    public SizeLimit limitOf(Database database) {
+        SizeLimit limit = database.isSharded() ? NO_DEFAULT : entry(database).orElseGet(this::defaultLimit);
+        return new SizeLimit(database, limit.maxBytes(), limit.policy());
     }
 
-    private Optional<SizeLimit> entry(int storedDatabase) {
-        return limits.stream().filter(each -> each.database() == storedDatabase).findFirst();
+    private Optional<SizeLimit> entry(Database database) {
+        return limits.stream().filter(each -> each.database().equals(database)).findFirst();
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param standalone the address of REDIS_PORT
  * @param sentinel the address of SENTINEL_PORT
  * @param cluster the address of CLUSTER_PORT
- * @param database REDIS_DATABASE: the database that the clients of REDIS_PORT see as their database 0, and vice versa
+ * @param database the REDIS_DATABASE that the worker was started with, or else the cluster's
  */
 public record RedisEndpoints(
         Optional<String> standalone, Optional<String> sentinel, Optional<String> cluster, int database) {
@@ -18,8 +18,8 @@ public record RedisEndpoints(
     public static final RedisEndpoints NONE =
             new RedisEndpoints(Optional.empty(), Optional.empty(), Optional.empty(), 0);
 
-    public RedisEndpoints withDatabase(int swapped) {
-        return standalone.isEmpty() ? this : new RedisEndpoints(standalone, sentinel, cluster, swapped);
+    public RedisEndpoints withDatabase(int sharded) {
+        return standalone.isEmpty() ? this : new RedisEndpoints(standalone, sentinel, cluster, sharded);
     }
 
     public Stream<String> addresses() {

@@ -1,5 +1,6 @@
 package io.quorate.core.cluster;
 
+import io.quorate.core.key.Database;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,10 +9,9 @@ import java.util.stream.Stream;
 /**
  * The most that a single-partition Redis database may hold (ADR 84).
  *
- * @param database its stored number
  * @param maxBytes of its keys and values in one replica, as {@code KeyCounts} has them; 0 for no limit
  */
-public record SizeLimit(int database, long maxBytes, Policy policy) {
+public record SizeLimit(Database database, long maxBytes, Policy policy) {
     public static final long MIN_BYTES = 1 << 20;
     public static final long MAX_BYTES = 1L << 50;
 
@@ -20,6 +20,10 @@ public record SizeLimit(int database, long maxBytes, Policy policy) {
 
     /** A limit that is advised leaves this percentage of the data as room for the next writes. */
     private static final int ADVISED_ROOM = 5;
+
+    public SizeLimit(int code, long maxBytes, Policy policy) {
+        this(new Database(code), maxBytes, policy);
+    }
 
     /** Returns the nearest limit that a database can have, or 0 for 0. */
     public static long supported(long maxBytes) {

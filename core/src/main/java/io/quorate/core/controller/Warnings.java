@@ -1,6 +1,5 @@
 package io.quorate.core.controller;
 
-import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Zones;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.state.ClusterState;
@@ -8,10 +7,7 @@ import io.quorate.core.controller.state.ControllerSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Conditions that need an operator, each as one line with its remedy. */
 final class Warnings {
@@ -20,7 +16,6 @@ final class Warnings {
     static List<String> all(ControllerSettings settings, ClusterState state, ActiveController active) {
         List<String> lines = new ArrayList<>();
         leaderRegion(settings, state).ifPresent(lines::add);
-        redisDatabases(state).ifPresent(lines::add);
         lines.addAll(active.votes.warnings());
         SortedSet<String> awaited = active.partitions.replacement().unreplacedInRegion();
         if (!awaited.isEmpty()) {
@@ -35,21 +30,6 @@ final class Warnings {
                         id + " is drained and unreachable: once it has stopped permanently, run \"quorate forget " + id
                                 + "\""));
         return lines;
-    }
-
-    private static Optional<String> redisDatabases(ClusterState state) {
-        SortedMap<Integer, List<String>> workers = state.workers().keySet().stream()
-                .filter(id -> LoopId.of(id).isFirst()
-                        && state.redisOf(id).standalone().isPresent())
-                .collect(Collectors.groupingBy(id -> state.redisOf(id).database(), TreeMap::new, Collectors.toList()));
-        if (workers.size() < 2) {
-            return Optional.empty();
-        }
-        String values = workers.entrySet().stream()
-                .map(each -> each.getKey() + " on " + String.join(", ", each.getValue()))
-                .collect(Collectors.joining("; "));
-        return Optional.of("the workers disagree on REDIS_DATABASE (" + values
-                + "), so their Redis clients see different keys in database 0: restart them with the same value");
     }
 
     /** Present if the cluster has partitions but no worker in LEADER_REGION. */

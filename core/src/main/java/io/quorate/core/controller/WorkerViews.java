@@ -7,6 +7,7 @@ import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RegisteredWorker;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.ControllerService.WorkerView.Status;
@@ -99,7 +100,8 @@ final class WorkerViews {
                 load.partition(),
                 load.commands(),
                 load.databases().stream()
-                        .map(state.redisConfig()::shown)
+                        .map(Database::new)
+                        .map(state.redisConfig().numbering()::number)
                         .sorted()
                         .toList());
     }

@@ -30,6 +30,10 @@ public record KeyRanges(List<Bytes> bounds) {
         }
     }
 
+    public static KeyRanges of(Bytes key) {
+        return new KeyRanges(List.of(key, key.successor()));
+    }
+
     /** Returns the keys that have one of these prefixes. */
     public static KeyRanges withPrefixes(Collection<Bytes> prefixes) {
         List<Bytes> bounds = new ArrayList<>();

@@ -2,6 +2,8 @@ package io.quorate.core.log;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import java.nio.ByteBuffer;
 
 /**
@@ -23,7 +25,25 @@ public final class PageKeys {
     private static final byte GARBAGE = 2;
     private static final int GARBAGE_SUFFIX_BYTES = Long.BYTES + 1;
 
+    /** Follows the database's prefix in the pages of pending deliveries. Any other ID has a length of at most 8 there. */
+    private static final Bytes DELIVERIES = Bytes.utf8(".");
+
     private PageKeys() {}
+
+    /** Returns the prefix of the IDs that a stored key may own. Release 0.6.0 gave a value in the place of a marker none. */
+    public static Bytes prefixFor(Bytes storedKey) {
+        Database database = Database.of(storedKey);
+        return switch (InternalRecord.of(storedKey)) {
+            case LEASES, ELEMENTS -> database.storedPrefix(DELIVERIES);
+            case MARKER -> Bytes.EMPTY;
+            case FUNCTIONS, INDEXES, UPLOAD, MIGRATION -> database.prefix();
+            case null -> database.prefix();
+        };
+    }
+
+    public static boolean isOfDeliveries(Bytes page) {
+        return page.hasAt(Database.of(page).prefix().length(), DELIVERIES);
+    }
 
     /** @param serial distinguishes the IDs that a leader creates while the same entry is open */
     public static Bytes id(Bytes databasePrefix, Revision open, long serial) {

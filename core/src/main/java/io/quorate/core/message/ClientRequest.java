@@ -15,9 +15,9 @@ import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.backup.RoundId;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.DeclaredKeys;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -56,7 +56,7 @@ public sealed interface ClientRequest {
             case Transact transact -> permissions.canWrite(transact.request());
             case Read(ReadRequest request) -> permissions.canRead(request.key());
             case Scan scan -> permissions.canRead(scan.request().prefix());
-            case Count count -> permissions.canRead(Databases.prefix(count.database()));
+            case Count count -> permissions.canRead(count.database().prefix());
             case Watch(WatchRequest request) -> permissions.canRead(request.prefix());
             case Step _, Feed _ -> true;
         };
@@ -78,7 +78,7 @@ public sealed interface ClientRequest {
                                         DeclaredKeys.of(commands, each, batch.database(), Budget.MAX_KEYS).stream())
                                 .limit(Budget.MAX_KEYS));
             case Scan scan -> text("list ", Stream.of(scan.request().prefix()));
-            case Count count -> text("list ", Stream.of(Databases.prefix(count.database())));
+            case Count count -> text("list ", Stream.of(count.database().prefix()));
             case Watch(WatchRequest request) -> text("watch ", Stream.of(request.prefix()));
             case Feed _ -> "read messages";
         };
@@ -179,14 +179,12 @@ public sealed interface ClientRequest {
     /**
      * Asks for a partition's {@link KeyCounts}. A failure is reported like that of a scan.
      *
-     * @param database limits the reply to the prefix of this Redis database; 0 for all keys
+     * @param database limits the reply to this database, unless it is the sharded one
      * @param awaitsLocks whether it waits for transactions and long requests, which it could otherwise count in part
      */
-    record Count(int partition, int database, boolean awaitsLocks) implements ClientRequest {
-        public Count {
-            if (database < 0 || database >= Databases.COUNT) {
-                throw new IllegalArgumentException("there is no database " + database);
-            }
+    record Count(int partition, Database database, boolean awaitsLocks) implements ClientRequest {
+        public Count(int partition, int code, boolean awaitsLocks) {
+            this(partition, new Database(code), awaitsLocks);
         }
     }
 

@@ -32,7 +32,7 @@ public record HealthReport(
 
     /**
      * @param commands in a second
-     * @param databases the Redis databases, other than 0, that they were for
+     * @param databases the unsharded databases that they were for: their codes in a heartbeat, and their numbers in a view
      */
     public record PartitionLoad(int partition, long commands, List<Integer> databases) {
         public PartitionLoad {

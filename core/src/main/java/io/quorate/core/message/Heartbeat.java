@@ -34,6 +34,7 @@ import java.util.UUID;
  * @param partitioner PARTITIONER, if it is set on this worker
  * @param health present about once a second, unless the worker is idle
  * @param awaitsProfile whether it was started with REDIS_PROFILE, and has not yet seen the profile in the cluster
+ * @param wantedDatabase the REDIS_DATABASE that it was started with, until it has seen that in the cluster
  * @param controller present for the first loop of a node of {@code quorate serve}
  */
 public record Heartbeat(
@@ -62,6 +63,7 @@ public record Heartbeat(
         Optional<Partitioner> partitioner,
         Optional<HealthReport> health,
         boolean awaitsProfile,
+        Optional<Integer> wantedDatabase,
         Optional<NodeController> controller) {
     public Heartbeat {
         reports = List.copyOf(reports);

@@ -43,6 +43,9 @@ public sealed interface HeartbeatResponse {
         /** Begins the detail if the Redis profile that the worker asks for would hide keys. Workers match it. */
         public static final String PROFILE_REFUSED = "REDIS_PROFILE is refused: ";
 
+        /** The same for REDIS_DATABASE. */
+        public static final String DATABASE_REFUSED = "REDIS_DATABASE is refused: ";
+
         public enum Kind {
             /** The disk belongs to another cluster, or to one that is unknown to this controller. */
             OTHER_CLUSTER,

@@ -77,11 +77,8 @@ public interface ControllerService {
         return false;
     }
 
-    /** Returns the database that Redis clients see as number 0, by the settings of the cluster or else of its workers. */
     default int redisDatabase() {
-        return redisConfig().database() > 0
-                ? redisConfig().database()
-                : map().redisDatabases().stream().reduce(0, Math::max);
+        return redisConfig().database();
     }
 
     AccessRules access();

@@ -4,17 +4,18 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.collection.CompactSize;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.Key;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.wire.RecordCodecV1;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
 
 /** Sums records to {@link KeyCounts}, or to a difference between such counts. Not thread-safe. */
 public final class KeyTally {
@@ -25,12 +26,9 @@ public final class KeyTally {
         private int markers;
     }
 
-    private final Map<Integer, Sums> byDatabase = new TreeMap<>();
+    private final Map<Database, Sums> byDatabase = new TreeMap<>();
 
     private final boolean isCompact;
-
-    /** Keys arrive in order, so most have the prefix of their predecessor. */
-    private int lastDatabase;
 
     /** @param isCompact whether the sizes are {@link CompactSize}s, instead of the stored ones */
     public KeyTally(List<KeyCounts> initial, boolean isCompact) {
@@ -46,15 +44,14 @@ public final class KeyTally {
 
     /** Returns the {@link CompactSize} of a key or a page. Redis has no pending deliveries, so they take none. */
     public static long compactBytes(Space space, Bytes key, Value value) {
-        int database = Databases.of(key);
-        int prefixBytes = Databases.prefix(database).length();
         if (space == Space.PAGES) {
-            return ReservedKeys.isPageOfDeliveries(database, key) ? 0 : CompactSize.ofPage(value.bytes());
+            return PageKeys.isOfDeliveries(key) ? 0 : CompactSize.ofPage(value.bytes());
         }
+        InternalRecord kind = InternalRecord.of(key);
         return CompactSize.KEY_BYTES
                 + key.length()
-                - prefixBytes
-                + (ReservedKeys.holdsDeliveries(0, key) ? 0 : CompactSize.ofValue(value));
+                - Database.of(key).prefix().length()
+                + (kind == InternalRecord.LEASES || kind == InternalRecord.ELEMENTS ? 0 : CompactSize.ofValue(value));
     }
 
     /**
@@ -69,29 +66,20 @@ public final class KeyTally {
 
     /** @param compactBytes the record's {@link #compactBytes}, if {@code encoded} has only its length and metadata */
     public void add(Space space, Bytes key, Bytes encoded, int sign, OptionalLong compactBytes) {
-        if (lastDatabase == 0 || !key.startsWith(Databases.prefix(lastDatabase))) {
-            lastDatabase = Databases.of(key);
-        }
-        Sums sums = of(lastDatabase);
+        Sums sums = of(Database.of(key));
         sums.bytes += sign
                 * (isCompact
                         ? compactBytes.orElseGet(() -> compactBytes(
                                 space, key, RecordCodecV1.view(encoded).value()))
                         : (long) key.length() + encoded.length());
-        if (space != Space.KEYS || ReservedKeys.matches(key)) {
-            return;
-        }
-        boolean mayBeMarker = key.length() == Databases.prefix(lastDatabase).length();
-        if (!mayBeMarker && RecordCodecV1.dueMillis(encoded) == Record.NEVER) {
+        if (space == Space.KEYS && Key.isKey(key)) {
             sums.keys += sign;
-            return;
-        }
-        Record record = RecordCodecV1.view(encoded);
-        if (mayBeMarker && Databases.isMarker(key, record.value())) {
+            boolean expires = RecordCodecV1.dueMillis(encoded) != Record.NEVER
+                    && RecordCodecV1.view(encoded).expiresMillis() != Record.NEVER;
+            sums.expiring += expires ? sign : 0;
+        } else if (space == Space.KEYS
+                && InternalRecord.isMarker(key, RecordCodecV1.view(encoded).value())) {
             sums.markers += sign;
-        } else if (!StagingKeys.isUpload(key, record)) {
-            sums.keys += sign;
-            sums.expiring += record.expiresMillis() == Record.NEVER ? 0 : sign;
         }
     }
 
@@ -106,8 +94,8 @@ public final class KeyTally {
     }
 
     /** Sets the sums of these databases to zero. */
-    public void reset(IntPredicate databases) {
-        byDatabase.keySet().removeIf(databases::test);
+    public void reset(Set<Database> databases) {
+        byDatabase.keySet().removeAll(databases);
     }
 
     /** Whether the sums can be counts, which only a bug would prevent. */
@@ -115,7 +103,7 @@ public final class KeyTally {
         return byDatabase.values().stream().allMatch(sums -> sums.keys >= 0 && sums.expiring >= 0 && sums.bytes >= 0);
     }
 
-    /** Returns the counts of the prefixes that hold anything, in the order of their databases. */
+    /** Returns the counts of the databases that hold anything, in their order. */
     public List<KeyCounts> counts() {
         return byDatabase.entrySet().stream()
                 .filter(each -> each.getValue().bytes != 0)
@@ -126,7 +114,7 @@ public final class KeyTally {
                 .toList();
     }
 
-    private Sums of(int database) {
+    private Sums of(Database database) {
         return byDatabase.computeIfAbsent(database, _ -> new Sums());
     }
 }

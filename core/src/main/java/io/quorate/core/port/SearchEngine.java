@@ -2,20 +2,21 @@ package io.quorate.core.port;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Keeps the search indexes of a worker's replicas, and answers queries from them (ADR 125). An index is derived from the
- * keys, and its definition is in the key {@link ReservedKeys#INDEXES} of its database.
+ * keys, and its definition is in the record {@link InternalRecord#INDEXES} of its database.
  *
  * <p>Only {@link #update} and {@link Session#query} may block. They throw nothing but the exceptions of their {@link Snapshot}.
  */
@@ -39,7 +40,7 @@ public interface SearchEngine {
         PartitionView.Page list(Bytes prefix, Bytes from);
 
         /** Estimates the number of keys in a database; 0 if it is unknown. */
-        long countKeys(int database);
+        long countKeys(Database database);
     }
 
     /**
@@ -54,7 +55,7 @@ public interface SearchEngine {
      * @param mayWait whether the query may be put off until its index is built
      * @param isRetry whether it may have run before
      */
-    record Query(int database, Arguments command, CommandEngine.Scope scope, boolean mayWait, boolean isRetry) {}
+    record Query(Database database, Arguments command, CommandEngine.Scope scope, boolean mayWait, boolean isRetry) {}
 
     /** When the next update is needed, if no key changes. */
     enum Work {

@@ -239,8 +239,9 @@ public final class Budget {
      */
     public boolean admitLargeScript(boolean isCompiled) {
         if (allowance == null && !(isCompiled && hasThresholds)) {
-            exceed("the script is too large for keys that span partitions: give them the same hash tag, or use one of"
-                    + " the databases 1 to 255");
+            exceed(
+                    "the script is too large for keys that span partitions: give them the same hash tag, or use a database"
+                            + " that is not sharded");
         }
         return exceeded == null;
     }

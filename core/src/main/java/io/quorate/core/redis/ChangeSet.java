@@ -4,16 +4,17 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Budget.Usage;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** What an atomic command has done to its {@link Keyspace}. Nothing takes effect until the caller logs it. */
 public final class ChangeSet {
@@ -60,10 +61,9 @@ public final class ChangeSet {
     }
 
     /** The databases in which it changes keys, given the one that it has run in. */
-    public BitSet databases(int selected) {
-        BitSet databases = new BitSet();
-        databases.set(selected, !cleared.isEmpty());
-        usedKeys.stream().filter(UsedKey::isChanged).forEach(used -> databases.set(Databases.of(used.storedKey)));
+    public Set<Database> databases(Database selected) {
+        Set<Database> databases = new TreeSet<>(cleared.isEmpty() ? Set.of() : Set.of(selected));
+        usedKeys.stream().filter(UsedKey::isChanged).forEach(used -> databases.add(Database.of(used.storedKey)));
         return databases;
     }
 

@@ -3,12 +3,12 @@ package io.quorate.core.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.core.access.Permissions;
-import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public interface CommandEngine {
         List<Bytes> keys(Arguments command);
 
         /** Returns the stored key that the command writes in another database. */
-        Optional<Bytes> foreignKey(Arguments command, int database);
+        Optional<Bytes> foreignKey(Arguments command, Database database);
 
         /** The index of the only key that a write command changes, or 0 if it may change all. */
         int destination();
@@ -59,20 +59,14 @@ public interface CommandEngine {
      * @param user empty for an anonymous client
      * @param programs the request's scripts, by SHA-1
      * @param isInPartition whether a stored key belongs to the partition
-     * @param firstDatabase see {@link RedisBatch.Script}
+     * @param numbering see {@link RedisBatch.Script}
      */
     record Scope(
             String user,
             Permissions permissions,
             Map<Bytes, ScriptEngine.Program> programs,
             Predicate<Bytes> isInPartition,
-            OptionalInt firstDatabase) {
-
-        /** Translates the number of a database in a script. */
-        public int storedDatabase(int number) {
-            return RedisConfig.swapped(number, firstDatabase.orElse(0));
-        }
-    }
+            Optional<Numbering> numbering) {}
 
     /** Runs one atomic command at a time on a keyspace. The other methods are about the last one. Not thread-safe. */
     interface Runner {

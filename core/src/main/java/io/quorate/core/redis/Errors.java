@@ -6,6 +6,8 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Denial;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import java.util.Locale;
 
 /** Error replies, using Redis's wording where it has an equivalent. */
@@ -21,8 +23,9 @@ public final class Errors {
     public static final String OVER_LIMIT =
             "OOM command not allowed when used memory > 'maxmemory'. The database is at its size limit: see 'quorate database list'";
     public static final String CROSS_SLOT =
-            "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use one of the databases 1 to 255, as in redis://host:7001/1"
+            "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use a database that is not sharded, as in redis://host:7001/1"
                     + PROFILE_ADVICE;
+    public static final String NEW_NAME = "a key with this name cannot be created until every node runs release 0.7.0";
     public static final String ABORTED = "EXECABORT Transaction discarded because of previous errors.";
     static final String DEADLINE = "TRYAGAIN the read was not answered in time";
 
@@ -51,6 +54,14 @@ public final class Errors {
 
     public static CommandException syntax() {
         return new CommandException(SYNTAX);
+    }
+
+    /** Returns the error for a name that its database {@linkplain Database#canHold cannot hold}. */
+    public static String invalidKey(Bytes name, Database database, Numbering numbering) {
+        return "ERR "
+                + numbering
+                        .misspelling(database, name, "SELECT %d")
+                        .orElseGet(() -> "the key is longer than " + database.maxNameBytes() + " bytes");
     }
 
     public static CommandException wrongType() {

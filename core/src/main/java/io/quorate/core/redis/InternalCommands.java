@@ -19,6 +19,7 @@ public final class InternalCommands {
     public static final String SWEEP_FIELDS = "QUORATE.HSWEEP";
     public static final String FUNCTIONS = "QUORATE.FUNCTIONS";
     public static final String EVICT = "QUORATE.FREE";
+    public static final String UNMARK = "QUORATE.UNMARK";
     public static final String UPLOAD = "QUORATE.WRITE";
 
     /** With the next two, the commands of redelivery (ADR 55). */
@@ -29,7 +30,7 @@ public final class InternalCommands {
 
     private static final int POP_INDEX = 3;
     private static final List<Bytes> HOUSEKEEPING = List.of(Bytes.utf8(CONFIRM), Bytes.utf8(SWEEP));
-    private static final List<String> MAINTENANCE = List.of(SWEEP_FIELDS, FUNCTIONS, EVICT, CONFIRM, SWEEP);
+    private static final List<String> MAINTENANCE = List.of(SWEEP_FIELDS, FUNCTIONS, EVICT, UNMARK, CONFIRM, SWEEP);
 
     private InternalCommands() {}
 
@@ -89,10 +90,10 @@ public final class InternalCommands {
     /** Returns a command that deletes those of the keys that the policy still allows, in order, until it has freed enough. */
     public static AtomicCommand evict(SizeLimit limit, long wantedBytes, List<Bytes> storedKeys) {
         Stream<String> head = Stream.of(
-                EVICT, Integer.toString(limit.database()), limit.policy().name(), Long.toString(wantedBytes));
+                EVICT, Integer.toString(limit.database().code()), limit.policy().name(), Long.toString(wantedBytes));
         return new Arguments(Stream.concat(
                         head.map(Bytes::utf8),
-                        storedKeys.stream().map(key -> Databases.clientKey(limit.database(), key)))
+                        storedKeys.stream().map(key -> limit.database().name(key)))
                 .toList());
     }
 

@@ -7,6 +7,8 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.PartitionView.Page;
 import java.util.ArrayList;
@@ -51,7 +53,7 @@ final class KeyOverlay {
     /** A command asks for its key several times. */
     private @Nullable Bytes lastKey;
 
-    private int lastDatabase;
+    private Database lastDatabase = Database.SHARDED;
     private UsedKey last = first;
 
     /** The stored page that was listed last. A script may ask for it in a loop, as with RANDOMKEY. */
@@ -108,8 +110,8 @@ final class KeyOverlay {
         return null;
     }
 
-    UsedKey use(int database, Bytes key) {
-        if (database != lastDatabase || lastKey == null || !key.equals(lastKey)) {
+    UsedKey use(Database database, Bytes key) {
+        if (!database.equals(lastDatabase) || lastKey == null || !key.equals(lastKey)) {
             last = search(database, key);
             lastKey = key;
             lastDatabase = database;
@@ -118,17 +120,19 @@ final class KeyOverlay {
     }
 
     /** A script uses a few keys many times, so this looks for one before it builds the stored key. */
-    private UsedKey search(int database, Bytes key) {
-        Bytes prefix = Databases.prefix(database);
+    private UsedKey search(Database database, Bytes key) {
+        Bytes prefix = database.prefix();
         for (int index = all.size() - 1; index >= 0 && all.size() <= MAX_UNINDEXED_KEYS && !prefix.isEmpty(); index--) {
             Bytes stored = all.get(index).storedKey;
             if (stored.length() == prefix.length() + key.length()
                     && stored.hasAt(prefix.length(), key)
-                    && stored.startsWith(prefix)) {
+                    && stored.startsWith(prefix)
+                    && !Database.isEscaped(stored)
+                    && Key.isKey(stored)) {
                 return all.get(index);
             }
         }
-        return use(Databases.stored(database, key));
+        return use(database.stored(key));
     }
 
     UsedKey use(Bytes storedKey) {
@@ -209,7 +213,7 @@ final class KeyOverlay {
                     || stored.next().filter(next -> key.compareTo(next) >= 0).isPresent()) {
                 break;
             }
-            if (!ReservedKeys.matches(key)) {
+            if (Key.isKey(key)) {
                 keys.add(key);
             }
         }
@@ -224,9 +228,9 @@ final class KeyOverlay {
         return new Page(List.copyOf(keys), stored.next());
     }
 
-    /** Counts the keys of the atomic command's database, which is not database 0. */
-    long count(int database) {
-        Bytes prefix = Databases.prefix(database);
+    /** Counts the keys of the atomic command's database, which is not sharded. */
+    long count(Database database) {
+        Bytes prefix = database.prefix();
         if (countedKeys < 0) {
             OptionalLong maintained = partition.maintainedCount(database);
             countsExpiredKeys = maintained.isPresent();
@@ -236,7 +240,7 @@ final class KeyOverlay {
         for (int index = 0; index < all.size() && budget.charge(COUNT_WORK); index++) {
             UsedKey used = all.get(index);
             Bytes key = used.storedKey;
-            if (key.length() > prefix.length() && key.startsWith(prefix) && !ReservedKeys.matches(key)) {
+            if (key.startsWith(prefix) && Key.isKey(key)) {
                 boolean wasCounted = read(used).existed || (countsExpiredKeys && partition.isExpired(key));
                 count += (used.value == null ? 0 : 1) - (wasCounted ? 1 : 0);
             }
@@ -246,7 +250,7 @@ final class KeyOverlay {
 
     private long countListed(Bytes prefix) {
         long count = 0;
-        Optional<Bytes> from = Optional.of(prefix.successor());
+        Optional<Bytes> from = Optional.of(prefix);
         while (from.isPresent()
                 && budget.charge(0)
                 && budget.admit(Usage.LISTED_PAGES, ++listedPages)

@@ -6,10 +6,14 @@ import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.TreeBuilder;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.KeyRanges;
+import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.PartitionView.Page;
@@ -22,14 +26,18 @@ import org.jspecify.annotations.Nullable;
  * One database as the commands of an {@link AtomicCommand} see it: keys with typed values and TTLs, and channels. It reads
  * and writes through a {@link KeyOverlay} and a {@link PageOverlay}, and its result is a {@link ChangeSet}.
  *
- * <p>Commands use their client's keys, without the prefix of the database, and Unix times. They need not validate
- * keys: one that {@linkplain Databases#canHold cannot exist} reads as missing, and storing it stops the budget.
+ * <p>Commands use their client's names and Unix times. They need not validate names: one that {@linkplain Database#canHold
+ * cannot exist} reads as missing, and storing it stops the budget. Internal records are reached only {@link #byStoredKey}.
  */
 public final class Keyspace {
 
     /** What the atomic commands of a request have in common. */
     public record Context(
-            int database, long nowMillis, int maxValueBytes, KeyspaceEvents events, RedisEnvironment environment) {}
+            Database database,
+            long nowMillis,
+            int maxValueBytes,
+            KeyspaceEvents events,
+            RedisEnvironment environment) {}
 
     /** Rejects a stored key that a command has not declared, unless its request may use it. */
     public interface Guard {
@@ -47,7 +55,7 @@ public final class Keyspace {
     private Budget budget;
     private final KeyOverlay keys;
     private final ChangeSet changes;
-    private boolean hidesReservedKeys;
+    private final boolean takesStoredKeys;
 
     public Keyspace(Context context, PartitionView partition) {
         this.context = context;
@@ -55,11 +63,22 @@ public final class Keyspace {
         this.budget = new Budget();
         this.keys = new KeyOverlay(partition, budget);
         this.changes = new ChangeSet(keys.all(), new PageOverlay(partition, budget));
+        this.takesStoredKeys = false;
+    }
+
+    private Keyspace(Keyspace named) {
+        this.context = named.context;
+        this.partition = named.partition;
+        this.guard = named.guard;
+        this.budget = named.budget;
+        this.keys = named.keys;
+        this.changes = named.changes;
+        this.takesStoredKeys = true;
     }
 
     /** Creates a keyspace for one atomic command after another, each between {@link #begin} and {@link #end}. */
     public Keyspace() {
-        this(new Context(0, 0, 0, KeyspaceEvents.NONE, RedisEnvironment.NONE), NO_PARTITION);
+        this(new Context(Database.SHARDED, 0, 0, KeyspaceEvents.NONE, RedisEnvironment.NONE), NO_PARTITION);
     }
 
     public void begin(Context newContext, PartitionView newPartition, Budget newBudget) {
@@ -104,7 +123,7 @@ public final class Keyspace {
     }
 
     /** Runs a part of a command in another database. */
-    public Reply inDatabase(int database, Arguments arguments, LeaderCommand part) throws CommandException {
+    public Reply inDatabase(Database database, Arguments arguments, LeaderCommand part) throws CommandException {
         Context own = context;
         context = new Context(database, own.nowMillis(), own.maxValueBytes(), own.events(), own.environment());
         try {
@@ -114,27 +133,18 @@ public final class Keyspace {
         }
     }
 
-    /** Runs a client's command, for which the {@link ReservedKeys} cannot exist either. */
-    public Reply forClient(Arguments arguments, LeaderCommand command) throws CommandException {
-        return run(arguments, command, true);
+    /** Returns a view for the current command that takes the stored keys of any database in place of names. */
+    public Keyspace byStoredKey() {
+        return new Keyspace(this);
     }
 
-    /** Runs a command that maintains one of those keys. */
-    public Reply withReservedKeys(Arguments arguments, LeaderCommand command) throws CommandException {
-        return run(arguments, command, false);
-    }
-
-    private Reply run(Arguments arguments, LeaderCommand command, boolean hides) throws CommandException {
-        hidesReservedKeys = hides;
-        try {
-            return command.run(arguments, this);
-        } finally {
-            hidesReservedKeys = false;
-        }
+    /** Returns the stored key for a key as the other methods take it. */
+    public Bytes storedKey(Bytes key) {
+        return takesStoredKeys ? key : context.database().stored(key);
     }
 
     private boolean canExist(Bytes key) {
-        return hidesReservedKeys ? Databases.canHold(context.database(), key) : Databases.fits(context.database(), key);
+        return takesStoredKeys || context.database().canHold(key);
     }
 
     public Budget budget() {
@@ -252,17 +262,7 @@ public final class Keyspace {
     }
 
     public Value encode(Bytes key, StoredCollection collection) {
-        return collection.save(
-                () -> partition.newCollectionId(pagePrefix(Databases.stored(context.database(), key))), changes.pages);
-    }
-
-    /** Returns the prefix that a clear of the key's database covers too. */
-    private static Bytes pagePrefix(Bytes storedKey) {
-        if (ReservedKeys.holdsDeliveries(0, storedKey) && Databases.of(storedKey) > 0) {
-            return ReservedKeys.prefixOfDeliveryPages(Databases.of(storedKey));
-        }
-        Bytes prefix = Databases.prefix(Databases.of(storedKey));
-        return prefix.equals(storedKey) ? Bytes.EMPTY : prefix;
+        return collection.save(() -> partition.newCollectionId(PageKeys.prefixFor(storedKey(key))), changes.pages);
     }
 
     /**
@@ -271,11 +271,11 @@ public final class Keyspace {
      * @param movedFrom the stored key that is deleted, so that the destination may take over its pages; null for a copy
      */
     public Value valueFor(Bytes destination, Value value, @Nullable Bytes movedFrom) {
-        Bytes target = Databases.stored(context.database(), destination);
+        Bytes target = storedKey(destination);
         if (StoredCollection.idOf(value).isEmpty()
                 || (movedFrom != null
                         && partition.areTogether(movedFrom, target)
-                        && pagePrefix(movedFrom).equals(pagePrefix(target)))) {
+                        && PageKeys.prefixFor(movedFrom).equals(PageKeys.prefixFor(target)))) {
             return value;
         }
         StoredCollection source = StoredCollection.open(value, changes.pages);
@@ -315,19 +315,16 @@ public final class Keyspace {
                 : Revision.NONE;
     }
 
-    /** Lists keys of a database other than 0; see {@link KeyOverlay#page}. */
+    /** Lists names of an unsharded database; see {@link KeyOverlay#page}. */
     public Page page(Bytes prefix, Bytes from, int limit) {
-        int database = context.database();
-        Bytes start = from.isEmpty() ? Databases.prefix(database).successor() : Databases.stored(database, from);
-        Page stored = keys.page(Databases.stored(database, prefix), start, limit);
+        Database database = context.database();
+        Page stored = keys.page(database.storedPrefix(prefix), database.storedPrefix(from), limit);
         return new Page(
-                stored.keys().stream()
-                        .map(key -> Databases.clientKey(database, key))
-                        .toList(),
-                stored.next().map(next -> Databases.clientKey(database, next)));
+                stored.keys().stream().map(database::name).toList(),
+                stored.next().map(database::namePrefix));
     }
 
-    /** Counts the keys of a database other than 0. As in Redis, that may include expired keys that no command has used. */
+    /** Counts the keys of an unsharded database. As in Redis, that may include expired keys that no command has used. */
     public long count() {
         return keys.count(context.database());
     }
@@ -339,35 +336,39 @@ public final class Keyspace {
             return;
         }
         if (!canExist(key)) {
-            refuse(key);
+            budget.stop(Errors.invalidKey(
+                    key, context.database(), context.environment().numbering()));
             return;
         }
-        if (context.events().has(KeyspaceEvents.NEW)
-                && !exists(key)
-                && !ReservedKeys.matches(Databases.stored(context.database(), key))) {
+        if (partition.level() < FeatureLevel.V0_7 && !prepareForRelease06(storedKey(key))) {
+            return;
+        }
+        if (context.events().has(KeyspaceEvents.NEW) && !exists(key)) {
             notifyKeyspaceEvent(KeyspaceEvents.NEW, "new", key);
         }
-        if (!value.equals(Databases.MARKER) || !lifetime.equals(Lifetime.FOREVER)) {
-            keepMarker(key);
-        }
-        markDatabase();
         if (lifetime instanceof Lifetime.Keep) {
             UsedKey used = current(key);
             keys.change(used, value, used.value == null ? Lifetime.FOREVER : used.lifetime);
         } else {
-            keys.change(keys.use(context.database(), key), value, lifetime);
+            keys.change(use(key), value, lifetime);
         }
     }
 
-    private void refuse(Bytes key) {
-        if (key.equals(Databases.placeholder(context.database()))) {
-            budget.stop("ERR the key is empty, too long or reserved");
+    /** Stores the marker that release 0.6.0 needs in a database. Returns false for a key that it would not find. */
+    private boolean prepareForRelease06(Bytes storedKey) {
+        if (Database.isEscaped(storedKey)) {
+            budget.stop("ERR " + Errors.NEW_NAME);
+            return false;
         }
-        try {
-            Databases.checkKey(key, context.database());
-        } catch (CommandException invalid) {
-            budget.stop(invalid.reply().text());
+        Database database = Database.of(storedKey);
+        Bytes marker = InternalRecord.MARKER.in(database);
+        if (!database.isSharded() && partition.stored(marker).isEmpty()) {
+            UsedKey used = keys.read(keys.use(marker));
+            if (used.value == null) {
+                keys.change(used, InternalRecord.MARKER_VALUE, Lifetime.FOREVER);
+            }
         }
+        return true;
     }
 
     /** Deletes a key; returns whether it existed. */
@@ -375,34 +376,31 @@ public final class Keyspace {
         UsedKey used = current(key);
         boolean existed = used.value != null;
         if (existed) {
-            keepMarker(key);
             keys.change(used, null, Lifetime.FOREVER);
         }
         return existed;
     }
 
     /**
-     * Deletes the database's keys in this partition. Markers and functions stay. The atomic command must do nothing else.
+     * Deletes the database's keys in this partition. The functions stay. The atomic command must do nothing else.
      *
      * @param isInPartition whether a stored key belongs to the partition
      */
     public void clear(Predicate<Bytes> isInPartition) {
-        int database = context.database();
-        if (database > 0) {
-            changes.cleared = new KeyRanges(List.of(Databases.prefix(database).successor(), Databases.end(database)));
+        Database database = context.database();
+        if (!database.isSharded()) {
+            changes.cleared = new KeyRanges(List.of(database.prefix().successor(), database.end()));
             return;
         }
-        KeyRanges others = isInPartition.test(ReservedKeys.FUNCTIONS) && exists(ReservedKeys.FUNCTIONS)
-                ? ReservedKeys.FUNCTIONS_RANGE
-                : KeyRanges.NONE;
-        for (int other = 1; other < Databases.COUNT; other++) {
-            Bytes prefix = Databases.prefix(other);
-            Value marker = isInPartition.test(prefix) ? keys.read(keys.use(prefix)).value : null;
-            if (marker != null && Databases.isMarker(prefix, marker)) {
-                others = others.union(new KeyRanges(List.of(prefix, Databases.end(other))));
-            }
-        }
-        changes.cleared = others.complement();
+        Bytes functions = InternalRecord.FUNCTIONS.in(database);
+        List<Bytes> others = Database.UNSHARDED.stream()
+                .map(Database::prefix)
+                .filter(isInPartition)
+                .toList();
+        boolean hasFunctions = isInPartition.test(functions) && byStoredKey().exists(functions);
+        changes.cleared = KeyRanges.withPrefixes(others)
+                .union(hasFunctions ? KeyRanges.of(functions) : KeyRanges.NONE)
+                .complement();
     }
 
     /** Publishes a message when the atomic command commits; returns the number of subscriptions that it will reach. */
@@ -414,36 +412,19 @@ public final class Keyspace {
     /** Publishes a keyspace notification, if its type is enabled. */
     public void notifyKeyspaceEvent(char type, String event, Bytes key) {
         if (context.events().has(type)) {
-            context.events()
-                    .messages(type, event, context.database(), key.compact())
-                    .forEach(message -> changes.add(message, budget));
+            context.events().messages(type, event, storedKey(key)).forEach(message -> changes.add(message, budget));
         }
     }
 
-    private void keepMarker(Bytes key) {
-        Value value = context.database() == 0 && Databases.isPrefix(key) ? current(key).value : null;
-        if (value != null && Databases.isMarker(key, value)) {
-            budget.stop("ERR " + Databases.markerStays(key));
-        }
-    }
-
-    private void markDatabase() {
-        if (context.database() > 0 && !partition.isMarked(context.database())) {
-            UsedKey marker = keys.read(keys.use(Databases.prefix(context.database())));
-            if (marker.value == null) {
-                keys.change(marker, Databases.MARKER, Lifetime.FOREVER);
-            } else if (!Databases.isMarker(marker.storedKey, marker.value)) {
-                budget.stop("ERR database " + context.database() + " cannot be written until the key '"
-                        + marker.storedKey + "' of database 0 is renamed or deleted");
-            }
-        }
+    private UsedKey use(Bytes key) {
+        return takesStoredKeys ? keys.use(key) : keys.use(context.database(), key);
     }
 
     private UsedKey current(Bytes key) {
         if (!canExist(key)) {
             return new UsedKey();
         }
-        UsedKey used = keys.use(context.database(), key);
+        UsedKey used = use(key);
         return used.isChanged ? used : keys.read(used);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Publication;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -69,21 +70,21 @@ public record KeyspaceEvents(String flags, long version) {
 
     /** Returns the keyspace notifications for the expiry of a stored key. */
     public List<Publication> expired(Bytes storedKey) {
-        int database = Databases.of(storedKey);
-        return has(EXPIRED)
-                ? messages(EXPIRED, "expired", database, Databases.clientKey(database, storedKey))
-                : List.of();
+        return messages(EXPIRED, "expired", storedKey);
     }
 
     public boolean has(char flag) {
         return flags.indexOf(flag) >= 0;
     }
 
-    /** Returns the keyspace notifications for an event on a key of a database. */
-    public List<Publication> messages(char type, String event, int database, Bytes key) {
-        if (!has(type) || StagingKeys.isInternal(Databases.stored(database, key))) {
+    /** Returns the keyspace notifications for an event on a stored key. Each port replaces the code in their channels. */
+    public List<Publication> messages(char type, String event, Bytes storedKey) {
+        Key named = has(type) ? Key.of(storedKey).orElse(null) : null;
+        if (named == null) {
             return List.of();
         }
+        int database = named.database().code();
+        Bytes key = named.name().compact();
         List<Publication> messages = new ArrayList<>(2);
         if (has('K')) {
             Bytes prefix = Bytes.utf8("__keyspace@" + database + "__:");

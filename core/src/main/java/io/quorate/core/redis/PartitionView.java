@@ -5,6 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.PageKeys;
 import java.util.List;
 import java.util.Optional;
@@ -48,18 +49,13 @@ public interface PartitionView {
     /** Reports that a client learns revisions, so that later changes must not reuse them. */
     default void revealRevisions() {}
 
-    /** Whether a database is known to have a {@linkplain Databases marker} that does not expire. */
-    default boolean isMarked(int database) {
-        return false;
-    }
-
     /** Returns about {@code limit} unexpired keys with the prefix, starting at {@code from}. */
     default Page page(Bytes prefix, Bytes from, int limit) {
         throw new IllegalStateException("only a leader lists keys");
     }
 
     /** Returns the number of a database's keys, with those that have expired; empty if they have to be listed. */
-    default OptionalLong maintainedCount(int database) {
+    default OptionalLong maintainedCount(Database database) {
         return OptionalLong.empty();
     }
 

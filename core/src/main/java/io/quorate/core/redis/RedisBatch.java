@@ -1,12 +1,13 @@
 package io.quorate.core.redis;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.log.Publication;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * Consecutive commands of one Redis connection for one partition. The leader runs them in order, and may stop after any
@@ -24,7 +25,7 @@ import java.util.OptionalInt;
 public record RedisBatch(
         int partition,
         int partitions,
-        int database,
+        Database database,
         int maxValueBytes,
         boolean writes,
         List<AtomicCommand> atomicCommands,
@@ -40,7 +41,7 @@ public record RedisBatch(
     public RedisBatch(
             int partition,
             int partitions,
-            int database,
+            Database database,
             int maxValueBytes,
             boolean writes,
             List<AtomicCommand> atomicCommands) {
@@ -58,9 +59,14 @@ public record RedisBatch(
                 false);
     }
 
+    public RedisBatch(
+            int partition, int partitions, int code, int maxValueBytes, boolean writes, List<AtomicCommand> commands) {
+        this(partition, partitions, new Database(code), maxValueBytes, writes, commands);
+    }
+
     /** Creates a request of internal commands, which take stored keys. */
     public static RedisBatch of(int partition, int partitions, boolean writes, List<AtomicCommand> commands) {
-        return new RedisBatch(partition, partitions, 0, 0, writes, commands);
+        return new RedisBatch(partition, partitions, Database.SHARDED, 0, writes, commands);
     }
 
     /**
@@ -90,10 +96,9 @@ public record RedisBatch(
      *
      * @param sha1 40 hexadecimal digits in lower case
      * @param source omitted between workers unless the leader has reported the script as missing
-     * @param firstDatabase the stored database that the client knows as number 0, from feature level 8. Without it, the
-     *     script uses only the request's database.
+     * @param numbering that of the client, from feature level 8. Without it, the script uses only the request's database.
      */
-    public record Script(Bytes sha1, Optional<Bytes> source, OptionalInt firstDatabase) {}
+    public record Script(Bytes sha1, Optional<Bytes> source, Optional<Numbering> numbering) {}
 
     /**
      * Identifies a request, so that it is applied at most once. Like a session slot of NFSv4.1 (RFC 8881,
@@ -116,7 +121,7 @@ public record RedisBatch(
         List<Script> sent = withSources || scripts.isEmpty()
                 ? scripts
                 : scripts.stream()
-                        .map(script -> new Script(script.sha1(), Optional.empty(), script.firstDatabase()))
+                        .map(script -> new Script(script.sha1(), Optional.empty(), script.numbering()))
                         .toList();
         return copy(writes, atomicCommands, sent, current, waiting, spansPartitions);
     }

@@ -1,6 +1,7 @@
 package io.quorate.core.redis;
 
 import io.quorate.core.access.Caller;
+import io.quorate.core.key.Database;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +33,7 @@ public final class RedisBatchMerger {
      *
      * @param sender on whose behalf they run
      */
-    public record Kind(int database, boolean writes, Caller sender) {}
+    public record Kind(Database database, boolean writes, Caller sender) {}
 
     /** Consecutive atomic commands of one connection. It can be added again once it has ended. */
     public abstract static class Part {

@@ -5,6 +5,8 @@ import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.log.Space;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,11 @@ public interface RedisEnvironment {
     /** Returns a compiled script; empty if it is not cached and has no source, or does not compile. */
     default Optional<ScriptEngine.Program> program(RedisBatch.Script script) {
         return Optional.empty();
+    }
+
+    /** For the numbers in errors. Any thread may ask. */
+    default Numbering numbering() {
+        return Numbering.DEFAULT;
     }
 
     /** @param user empty for an anonymous client */
@@ -79,12 +86,12 @@ public interface RedisEnvironment {
     }
 
     /** Returns the key at which a SCAN cursor continues, if this worker knows it. */
-    default Optional<Bytes> scanPosition(int database, long cursor) {
+    default Optional<Bytes> scanPosition(Database database, long cursor) {
         return Optional.empty();
     }
 
     /** Returns the SCAN cursor that follows {@code previous}, 0 if {@code next} is empty, or empty if the worker keeps none. */
-    default Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
+    default Optional<Long> scanCursor(Database database, long previous, Optional<Bytes> next) {
         return Optional.empty();
     }
 
@@ -149,13 +156,13 @@ public interface RedisEnvironment {
         return Limits.MAX_STRING_BYTES;
     }
 
-    /** Whether the store may have the record {@code SystemKeys.READ_ONLY}. It is asked once in each term. */
-    default boolean storesReadOnly(int partition) {
+    /** Whether the store may have a record that few partitions have. Each is asked for once in a term. */
+    default boolean mayStore(int partition, Space space, Bytes key) {
         return false;
     }
 
     /** Reports the databases that a leader refuses to write; none once its term has ended. */
-    default void readOnly(int partition, List<Integer> databases) {}
+    default void readOnly(int partition, List<Database> databases) {}
 
     /** Whether the store may have pages of collections in the partition. It is asked once in each term. */
     default boolean storesPages(int partition) {

@@ -4,10 +4,10 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.UsedKey;
 import io.quorate.core.transaction.KeyUse.Access;
 import io.quorate.core.transaction.KeyUse.Need;
@@ -72,7 +72,7 @@ public final class TransactionPlan {
     public static TransactionPlan of(
             CommandEngine commands,
             AtomicCommand atomicCommand,
-            int database,
+            Database database,
             Partitioning partitioning,
             boolean mayNotify) {
         TransactionPlan plan = new TransactionPlan(partitioning, atomicCommand.bytes());
@@ -90,10 +90,14 @@ public final class TransactionPlan {
             };
             Access access =
                     !signature.mayWrite() ? Access.READ : signature.mayAdd(command) ? Access.WRITE : Access.DELETE;
-            // In another database, even a placeholder keeps the coordinator's partition in the plan.
-            signature.keys(command).stream()
-                    .filter(key -> database > 0 || Databases.canHold(0, key))
-                    .forEach(key -> plan.add(new KeyUse(Databases.stored(database, key), access, need)));
+            for (Bytes key : signature.keys(command)) {
+                if (database.canHold(key)) {
+                    plan.add(new KeyUse(database.stored(key), access, need));
+                } else if (!database.isSharded()) {
+                    // The coordinator's partition must be in the plan.
+                    plan.add(new KeyUse(database.prefix(), Access.READ, Need.VERSION));
+                }
+            }
             signature
                     .foreignKey(command, database)
                     .ifPresent(key -> plan.add(new KeyUse(key, Access.WRITE, Need.VALUE)));
@@ -147,7 +151,7 @@ public final class TransactionPlan {
         return fits(keys, uses.size(), bytes)
                 ? Optional.empty()
                 : Optional.of(
-                        "a transaction across partitions has at most %d keys, %d partitions and %d bytes, and this one has %d, %d and %d: divide it, give its keys the same hash tag, or use one of the Redis databases 1 to 255"
+                        "a transaction across partitions has at most %d keys, %d partitions and %d bytes, and this one has %d, %d and %d: divide it, give its keys the same hash tag, or use a database that is not sharded"
                                 .formatted(MAX_KEYS, MAX_PARTITIONS, MAX_BYTES, keys, uses.size(), bytes));
     }
 

@@ -16,9 +16,9 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.KeyCounts;
-import io.quorate.core.redis.Databases;
 import java.util.List;
 import java.util.UUID;
 
@@ -61,8 +61,10 @@ public final class Codecs {
     static final Codec<Configuration> CONFIGURATION = configuration(list(Limits.MAX_REPLICAS, MEMBER));
     static final Codec<List<Member>> LEARNERS = list(WireLimits.MAX_LEARNERS, MEMBER);
 
+    static final Codec<Database> DATABASE = Codec.of((out, each) -> out.nonNegative(each.code()), Codecs::readDatabase);
+
     private static final Codec<SizeLimit> SIZE_LIMIT = Codec.record(f -> new SizeLimit(
-            f.field(INT, SizeLimit::database),
+            f.field(DATABASE, SizeLimit::database),
             f.field(LONG, SizeLimit::maxBytes),
             f.field(Codec.enumeration("eviction policy", 0, List.of(SizeLimit.Policy.values())), SizeLimit::policy)));
 
@@ -71,18 +73,26 @@ public final class Codecs {
             f.field(INT, RedisConfig::database),
             f.field(FLAG, RedisConfig::redeliver),
             f.field(FLAG, RedisConfig::allowFlush),
-            f.field(Codec.list(Databases.COUNT, SIZE_LIMIT), RedisConfig::limits)));
+            f.field(Codec.list(Database.COUNT, SIZE_LIMIT), RedisConfig::limits)));
 
     public static final Codec<List<KeyCounts>> KEY_COUNTS = list(
-            Databases.COUNT,
+            Database.COUNT,
             record(f -> new KeyCounts(
-                    f.field(INT, KeyCounts::database),
+                    f.field(DATABASE, KeyCounts::database),
                     f.field(LONG, KeyCounts::keys),
                     f.field(LONG, KeyCounts::expiring),
                     f.field(LONG, KeyCounts::bytes),
                     f.field(FLAG, KeyCounts::isMarked))));
 
     private Codecs() {}
+
+    static Database readDatabase(ByteReader reader) {
+        int code = reader.nonNegativeInt();
+        if (code >= Database.COUNT) {
+            throw reader.malformed("invalid database");
+        }
+        return Database.ALL.get(code);
+    }
 
     /** Describes a length, then UTF-8. */
     public static Codec<String> text(int maxBytes) {

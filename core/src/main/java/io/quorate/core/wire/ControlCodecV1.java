@@ -6,7 +6,6 @@ import static io.quorate.core.wire.Codec.variant;
 import static io.quorate.core.wire.Codecs.CONFIGURATION;
 import static io.quorate.core.wire.Codecs.FIXED64;
 import static io.quorate.core.wire.Codecs.FLAG;
-import static io.quorate.core.wire.Codecs.INT;
 import static io.quorate.core.wire.Codecs.LEARNERS;
 import static io.quorate.core.wire.Codecs.LONG;
 import static io.quorate.core.wire.Codecs.MEMBER;
@@ -212,7 +211,10 @@ final class ControlCodecV1 {
                 variant(
                         12,
                         Count.class,
-                        f -> new Count(partition, f.field(INT, Count::database), f.field(FLAG, Count::awaitsLocks))),
+                        f -> new Count(
+                                partition,
+                                f.field(Codecs.DATABASE, Count::database),
+                                f.field(FLAG, Count::awaitsLocks))),
                 variant(
                         13,
                         Scan.class,

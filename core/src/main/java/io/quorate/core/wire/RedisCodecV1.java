@@ -4,10 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.log.Publication;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * Encodes Redis requests, their outcomes and retry records. This is on the hot path, so it is written by hand.
@@ -26,7 +26,7 @@ import java.util.OptionalInt;
  * request = partitions database maxValueBytes flags:u8 count atomicCommand... count script... after? attempt? wait?
  * atomicCommand    = isTransaction:flag (command | count command... count (key revision)...)
  * command = count bytes...
- * script  = sha1:bytes present:u8 source:bytes firstDatabase:u8   (each if its bit is set; the last from feature level 8)
+ * script  = sha1:bytes present:u8 source:bytes shardedDatabase:u8   (each if its bit is set; the last from feature level 8)
  * after   = partition index
  * attempt = gateway:fixed64 session sequence isRetry:flag
  * wait    = step:u8 requestId ticket
@@ -45,7 +45,7 @@ public final class RedisCodecV1 {
     private static final int WRITES = 1;
     private static final int SPANS_PARTITIONS = 2;
     private static final int HAS_SOURCE = 1;
-    private static final int HAS_FIRST_DATABASE = 2;
+    private static final int HAS_NUMBERING = 2;
     private static final int SHARD = 1;
     private static final int FRAGMENT = 2;
 
@@ -64,16 +64,16 @@ public final class RedisCodecV1 {
 
     static void writeRequest(ByteWriter writer, RedisBatch request) {
         writer.nonNegative(request.partitions());
-        writer.nonNegative(request.database());
+        writer.nonNegative(request.database().code());
         writer.nonNegative(request.maxValueBytes());
         writer.u8((request.writes() ? WRITES : 0) | (request.spansPartitions() ? SPANS_PARTITIONS : 0));
         writer.list(request.atomicCommands(), RedisBatch.MAX_COMMANDS, RedisCodecV1::writeAtomicCommand);
         writer.list(request.scripts(), MAX, (out, script) -> {
             out.bytes(script.sha1(), MAX);
             out.u8((script.source().isPresent() ? HAS_SOURCE : 0)
-                    | (script.firstDatabase().isPresent() ? HAS_FIRST_DATABASE : 0));
+                    | (script.numbering().isPresent() ? HAS_NUMBERING : 0));
             script.source().ifPresent(source -> out.bytes(source, MAX));
-            script.firstDatabase().ifPresent(out::u8);
+            script.numbering().ifPresent(numbering -> out.u8(numbering.sharded()));
         });
         writePredecessor(writer, request.after());
         writer.flag(request.attempt().isPresent());
@@ -94,13 +94,12 @@ public final class RedisCodecV1 {
     /** The partition is part of the enclosing forwarded request. */
     static RedisBatch readRequest(ByteReader reader, int partition) {
         int partitions = reader.nonNegativeInt();
-        int database = reader.nonNegativeInt();
+        Database database = Codecs.readDatabase(reader);
         int maxValueBytes = reader.nonNegativeInt();
         int flags = reader.u8();
         boolean spans = (flags & SPANS_PARTITIONS) != 0;
         List<AtomicCommand> atomicCommands = readAtomicCommands(reader);
         if (!Partitioning.isValid(partitions)
-                || database >= Databases.COUNT
                 || atomicCommands.isEmpty()
                 || flags > (WRITES | SPANS_PARTITIONS)
                 || (spans && atomicCommands.size() > 1)) {
@@ -126,13 +125,13 @@ public final class RedisCodecV1 {
     private static RedisBatch.Script readScript(ByteReader reader) {
         Bytes sha1 = reader.bytes(MAX);
         int present = reader.u8();
-        if (present > (HAS_SOURCE | HAS_FIRST_DATABASE)) {
+        if (present > (HAS_SOURCE | HAS_NUMBERING)) {
             throw reader.malformed("invalid script");
         }
         return new RedisBatch.Script(
                 sha1,
                 (present & HAS_SOURCE) != 0 ? Optional.of(reader.bytes(MAX)) : Optional.empty(),
-                (present & HAS_FIRST_DATABASE) != 0 ? OptionalInt.of(reader.u8()) : OptionalInt.empty());
+                (present & HAS_NUMBERING) != 0 ? Optional.of(new Numbering(reader.u8())) : Optional.empty());
     }
 
     private static RedisBatch.Wait readWait(ByteReader reader, List<AtomicCommand> atomicCommands) {

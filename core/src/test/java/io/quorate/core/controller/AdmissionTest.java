@@ -53,6 +53,7 @@ class AdmissionTest {
                 Optional.empty(),
                 Optional.empty(),
                 false,
+                Optional.empty(),
                 Optional.empty());
         Workers workers = new Workers(stage.settings, stage.state(), Map.of(), stage.now());
         StaleDisks staleDisks =

@@ -156,6 +156,7 @@ final class FakeWorker {
                 partitioner,
                 Optional.of(health(stage)),
                 false,
+                Optional.empty(),
                 controller);
     }
 

@@ -7,6 +7,7 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.state.GroupChange;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.message.HeartbeatResponse.Rejected;
 import io.quorate.core.port.AdminRequest;
@@ -162,7 +163,7 @@ class UpgradeScenarioTest {
         cluster.failOver();
         controllersRun(cluster, NEW, NEW, Software.UNKNOWN);
         cluster.run(20_000).until(20_000, TestCluster::allHealthy);
-        RedisConfig ofLevel8 = RedisConfig.NONE.with(new SizeLimit(1, 200, SizeLimit.Policy.ALLKEYS_LRM));
+        RedisConfig ofLevel8 = RedisConfig.NONE.with(new SizeLimit(new Database(1), 200, SizeLimit.Policy.ALLKEYS_LRM));
         assertThat(cluster.submit(new AdminRequest.SetRedis(ofLevel8)).orElseThrow())
                 .contains("quorate controller remove c3", "quorate forget w4");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
+import io.quorate.core.key.Database;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** Parts of different connections that reach the gateway in one iteration. */
 class RedisBatchMergerTest {
-    private static final RedisBatchMerger.Kind WRITES = new RedisBatchMerger.Kind(0, true, Caller.ANONYMOUS);
+    private static final RedisBatchMerger.Kind WRITES =
+            new RedisBatchMerger.Kind(Database.SHARDED, true, Caller.ANONYMOUS);
 
     private final List<Runnable> flushes = new ArrayList<>();
     private final RedisBatchMerger merger = new RedisBatchMerger((_, step) -> flushes.add(step));
@@ -34,9 +36,9 @@ class RedisBatchMergerTest {
     void otherPartitionsUsersDatabasesAndReadsAreNotMerged() {
         add(0, "a", WRITES);
         add(1, "b", WRITES);
-        add(0, "c", new RedisBatchMerger.Kind(0, true, Caller.delegated("ann", "")));
-        add(0, "d", new RedisBatchMerger.Kind(1, true, Caller.ANONYMOUS));
-        add(0, "e", new RedisBatchMerger.Kind(0, false, Caller.ANONYMOUS));
+        add(0, "c", new RedisBatchMerger.Kind(Database.SHARDED, true, Caller.delegated("ann", "")));
+        add(0, "d", new RedisBatchMerger.Kind(new Database(1), true, Caller.ANONYMOUS));
+        add(0, "e", new RedisBatchMerger.Kind(Database.SHARDED, false, Caller.ANONYMOUS));
         add(0, "f", null);
         add(0, "g", null);
         add(0, "h", WRITES);

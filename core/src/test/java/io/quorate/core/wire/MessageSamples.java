@@ -34,6 +34,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.BackupMessage;
 import io.quorate.core.message.ClientReply;
@@ -131,7 +132,7 @@ final class MessageSamples {
         }
         ScanRequest keys = new ScanRequest(3, Bytes.utf8("a"), Bytes.EMPTY, 10, 1_000, ScanDetail.KEYS);
         samples.put("forward-scan-matching", forward(new ClientRequest.Scan(keys, false, Bytes.utf8("a*z"))));
-        samples.put("forward-count", forward(new ClientRequest.Count(3, 200, true)));
+        samples.put("forward-count", forward(new ClientRequest.Count(3, new Database(200), true)));
     }
 
     private static Message directives() {
@@ -292,7 +293,7 @@ final class MessageSamples {
         replies.put(
                 "scan-not-served",
                 replied(new ClientReply.Scanned(new ScanOutcome.NotServed(Problem.NO_LEADER, "nobody leads"))));
-        var counts = Optional.of(List.of(new KeyCounts(1, 300, 5, 7, true)));
+        var counts = Optional.of(List.of(new KeyCounts(new Database(1), 300, 5, 7, true)));
         replies.put("counted", replied(new ClientReply.Counted(counts, new Revision(2, 9))));
         replies.put(
                 "changes",

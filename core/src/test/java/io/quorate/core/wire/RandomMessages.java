@@ -20,6 +20,7 @@ import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.Directive;
@@ -136,7 +137,7 @@ final class RandomMessages {
                         partition,
                         values.anyLong(),
                         values.number(),
-                        new ClientRequest.Count(partition, values.below(256), values.anyBoolean()));
+                        new ClientRequest.Count(partition, new Database(values.below(256)), values.anyBoolean()));
             case 0 ->
                 new ForwardedRequest(
                         requestId,
@@ -226,7 +227,11 @@ final class RandomMessages {
 
     private ClientReply counted() {
         var counts = new KeyCounts(
-                values.below(256), values.number(), values.number(), values.number(), values.anyBoolean());
+                new Database(values.below(256)),
+                values.number(),
+                values.number(),
+                values.number(),
+                values.anyBoolean());
         return new ClientReply.Counted(
                 values.anyBoolean() ? Optional.of(List.of(counts)) : Optional.empty(), values.revision());
     }

@@ -6,6 +6,8 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
@@ -34,7 +36,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The formats of Redis commands at the leader. */
@@ -151,16 +152,16 @@ final class RedisSamples {
         List<AtomicCommand> atomicCommands =
                 List.of(get, AtomicCommand.transaction(List.of(get, get), Map.of(KEY, new Revision(2, 9))));
         List<RedisBatch.Script> scripts = List.of(
-                new RedisBatch.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1")), OptionalInt.empty()),
-                new RedisBatch.Script(Bytes.utf8("b2"), Optional.empty(), OptionalInt.empty()));
+                new RedisBatch.Script(Bytes.utf8("a1"), Optional.of(Bytes.utf8("return 1")), Optional.empty()),
+                new RedisBatch.Script(Bytes.utf8("b2"), Optional.empty(), Optional.empty()));
         Map<String, Message> samples = new LinkedHashMap<>();
-        samples.put("read", forward(new RedisBatch(3, 16, 0, 1 << 20, false, List.of(get))));
+        samples.put("read", forward(new RedisBatch(3, 16, Database.SHARDED, 1 << 20, false, List.of(get))));
         samples.put(
                 "retry",
                 forward(new RedisBatch(
                         3,
                         16,
-                        255,
+                        new Database(255),
                         1_000,
                         true,
                         atomicCommands,
@@ -169,13 +170,13 @@ final class RedisSamples {
                         Optional.of(new RedisBatch.Attempt(-2, 3, 900, true)),
                         Optional.empty(),
                         false)));
-        var numbered = new RedisBatch.Script(Bytes.utf8("c3"), Optional.empty(), OptionalInt.of(16));
+        var numbered = new RedisBatch.Script(Bytes.utf8("c3"), Optional.empty(), Optional.of(new Numbering(16)));
         samples.put(
                 "first-database",
                 forward(new RedisBatch(
                         3,
                         16,
-                        1,
+                        new Database(1),
                         1_000,
                         false,
                         List.of(get),
@@ -188,7 +189,7 @@ final class RedisSamples {
         samples.put("not-served", reply(new RedisOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
         samples.put("unknown", reply(new RedisOutcome.Unknown()));
         samples.put("script-missing", reply(new RedisOutcome.ScriptMissing()));
-        var pop = new RedisBatch(3, 16, 0, 1 << 20, true, List.of(get));
+        var pop = new RedisBatch(3, 16, Database.SHARDED, 1 << 20, true, List.of(get));
         samples.put("renew", forward(pop.as(new RedisBatch.Wait(RedisBatch.Wait.Step.RENEW, 76, 300))));
         samples.put("blocked", reply(new RedisOutcome.Blocked(300, get, true)));
         samples.put("woken", reply(new RedisOutcome.Woken()));

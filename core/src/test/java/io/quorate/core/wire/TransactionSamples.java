@@ -13,6 +13,7 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.RoundId;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
@@ -109,7 +110,7 @@ final class TransactionSamples {
         }
         var write =
                 new WriteRequest(List.of(new Command.Get(KEY), new Command.Delete(Bytes.utf8("k"))), Optional.empty());
-        var run = new RedisBatch(4, 16, 0, 99, true, List.of(new Arguments(List.of(KEY))));
+        var run = new RedisBatch(4, 16, Database.SHARDED, 99, true, List.of(new Arguments(List.of(KEY))));
         var changed = new KeyChange.Put(KEY, RECORD, 1, 2_000);
         var entry = new Revision(3, 12);
         var round =

@@ -7,10 +7,10 @@ import io.quorate.api.Problem;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.NodeController;
 import io.quorate.core.cluster.WorkerAddress;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.core.port.Gate;
-import io.quorate.core.redis.Databases;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
@@ -82,6 +82,7 @@ final class HeartbeatHandler {
                 && heartbeat.mapVersion() >= 0
                 && heartbeat.zone().length() <= MAX_ADDRESS_CHARS
                 && isAddress(heartbeat.address())
+                && Numbering.isValid(heartbeat.wantedDatabase().orElse(0))
                 && heartbeat.controller().stream().allMatch(HeartbeatHandler::isValid)
                 && heartbeat.reports().stream()
                         .allMatch(report -> isPartition(report.partition()) && report.term() >= 0)
@@ -104,8 +105,7 @@ final class HeartbeatHandler {
                 && !address.peer().isBlank()
                 && address.peer().length() <= MAX_ADDRESS_CHARS
                 && address.redis().addresses().allMatch(HOST_AND_PORT.asMatchPredicate())
-                && address.redis().database() >= 0
-                && address.redis().database() < Databases.COUNT;
+                && Numbering.isValid(address.redis().database());
     }
 
     private static boolean isPartition(int partition) {

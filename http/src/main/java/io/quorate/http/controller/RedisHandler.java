@@ -2,8 +2,9 @@ package io.quorate.http.controller;
 
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.ControllerService;
-import io.quorate.core.redis.Databases;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.monitor.DatabaseCounts;
@@ -44,12 +45,12 @@ final class RedisHandler {
 
     void configure(Exchange exchange) {
         SETTINGS.read(exchange, (update, json) -> {
-            SETTINGS.require(!json.isEmpty() && isDatabase(update.database().orElse(0)));
+            SETTINGS.require(
+                    !json.isEmpty() && Numbering.isValid(update.database().orElse(0)));
             exchange.auditDetail(json);
-            int inUse = service.redisDatabase();
             change(
                     exchange,
-                    config -> config.withProfile(update.profile().orElse(config.profile()), inUse)
+                    config -> config.withProfile(update.profile().orElse(config.profile()))
                             .with(update.database(), update.redeliver(), update.allowFlush()),
                     () -> exchange.respond(AdminApi.RedisSettings.of(service.redisConfig())));
         });
@@ -58,20 +59,20 @@ final class RedisHandler {
     void limit(Exchange exchange) {
         LIMIT.read(exchange, (update, json) -> {
             long bytes = update.maxBytes();
-            LIMIT.require(isDatabase(update.database()) && isLimit(bytes));
-            int stored = RedisConfig.swapped(update.database(), service.redisDatabase());
-            if (stored == 0) {
+            LIMIT.require(Numbering.isValid(update.database()) && isLimit(bytes));
+            Database database = service.redisConfig().numbering().database(update.database());
+            if (database.isSharded()) {
                 throw ProblemException.badRequest("Database " + update.database()
                         + " is sharded and holds the keys of HTTP clients, so it cannot have a limit."
                         + (update.database() == 0 ? " Use another database, or REDIS_PROFILE=yes." : ""));
             }
             SizeLimit.Policy policy = update.policy()
                     .map(label -> SizeLimit.Policy.parse(label).orElseThrow(LIMIT::invalid))
-                    .orElse(service.redisConfig().limitOf(stored).policy());
+                    .orElse(service.redisConfig().limitOf(database).policy());
             exchange.auditDetail(json);
             change(
                     exchange,
-                    config -> config.with(new SizeLimit(stored, bytes, policy)),
+                    config -> config.with(new SizeLimit(database, bytes, policy)),
                     () -> respond(exchange, DatabaseCounts.UNKNOWN));
         });
     }
@@ -96,10 +97,6 @@ final class RedisHandler {
 
     private static boolean isLimit(long bytes) {
         return bytes == 0 || (bytes >= SizeLimit.MIN_BYTES && bytes <= SizeLimit.MAX_BYTES);
-    }
-
-    private static boolean isDatabase(int number) {
-        return number >= 0 && number < Databases.COUNT;
     }
 
     private void change(Exchange exchange, UnaryOperator<RedisConfig> change, Runnable done) {
@@ -136,10 +133,10 @@ final class RedisHandler {
     }
 
     private List<AdminApi.Database> list(DatabaseCounts counts) {
-        int mapping = service.redisDatabase();
+        Numbering numbering = service.redisConfig().numbering();
         List<AdminApi.Database> databases = new ArrayList<>();
-        for (int number = 0; number < Databases.COUNT; number++) {
-            SizeLimit limit = service.redisConfig().limitOf(RedisConfig.swapped(number, mapping));
+        for (int number = 0; number < Database.COUNT; number++) {
+            SizeLimit limit = service.redisConfig().limitOf(numbering.database(number));
             Optional<DatabaseCounts.Size> size = counts.of(limit.database());
             if (number == 0
                     || service.redisConfig().hasOwnLimit(limit.database())
@@ -147,8 +144,9 @@ final class RedisHandler {
                 databases.add(new AdminApi.Database(
                         number,
                         Optional.of(limit.database())
-                                .filter(stored -> stored > 0)
-                                .map(stored -> service.map().partitioning().of(Databases.prefix(stored))),
+                                .filter(database -> !database.isSharded())
+                                .map(database ->
+                                        database.partition(service.map().partitioning())),
                         size.map(DatabaseCounts.Size::keys),
                         size.map(DatabaseCounts.Size::bytes),
                         limit.maxBytes(),

@@ -165,7 +165,7 @@ public final class CollectionExecutor {
         return new RedisBatch(
                 partitioning().of(key),
                 service.map().partitions(),
-                database.code(),
+                database,
                 settings.maxValueBytes(),
                 writes,
                 atomicCommands);

@@ -1,5 +1,6 @@
 package io.quorate.http.monitor;
 
+import io.quorate.core.key.Database;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.WorkerService;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
  * The body of a worker's {@code /counts}: what the Redis databases of the whole cluster hold.
  *
  * @param known false if some partition could not be counted
- * @param databases by their stored numbers
+ * @param databases by their codes
  */
 public record DatabaseCounts(boolean known, List<Size> databases) {
     public static final DatabaseCounts UNKNOWN = new DatabaseCounts(false, List.of());
@@ -36,8 +37,8 @@ public record DatabaseCounts(boolean known, List<Size> databases) {
 
     private static DatabaseCounts sum(List<KeyCounts> ofPartitions) {
         Map<Integer, Size> sums = new TreeMap<>();
-        ofPartitions.forEach(
-                each -> sums.merge(each.owner(), new Size(each.owner(), each.keys(), each.bytes()), Size::plus));
+        ofPartitions.forEach(each -> sums.merge(
+                each.database().code(), new Size(each.database().code(), each.keys(), each.bytes()), Size::plus));
         return new DatabaseCounts(true, List.copyOf(sums.values()));
     }
 
@@ -61,12 +62,12 @@ public record DatabaseCounts(boolean known, List<Size> databases) {
     }
 
     /** Returns empty if the counts are unknown. */
-    public Optional<Size> of(int database) {
+    public Optional<Size> of(Database database) {
         return known
                 ? databases.stream()
-                        .filter(each -> each.database() == database)
+                        .filter(each -> each.database() == database.code())
                         .findFirst()
-                        .or(() -> Optional.of(new Size(database, 0, 0)))
+                        .or(() -> Optional.of(new Size(database.code(), 0, 0)))
                 : Optional.empty();
     }
 }

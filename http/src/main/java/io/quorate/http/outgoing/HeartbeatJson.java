@@ -2,6 +2,7 @@ package io.quorate.http.outgoing;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.core.cluster.FeatureLevel;
@@ -9,6 +10,7 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import java.util.List;
@@ -33,6 +35,7 @@ public final class HeartbeatJson {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .addMixIn(HeartbeatResponse.class, ResponseTypes.class)
+            .addMixIn(Database.class, DatabaseCode.class)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
@@ -49,6 +52,7 @@ public final class HeartbeatJson {
             .put("loops", 1)
             .putNull("partitioner")
             .putNull("health")
+            .putNull("wantedDatabase")
             .putNull("controller")
             .put("degraded", false)
             .put("awaitsProfile", false)
@@ -76,6 +80,12 @@ public final class HeartbeatJson {
     })
     private interface ResponseTypes {}
 
+    /** Makes a database its code. Jackson then reads that with the constructor. */
+    private interface DatabaseCode {
+        @JsonValue
+        int code();
+    }
+
     /** Builds the serializers now, which would otherwise delay the first heartbeat. */
     public static void prepare() {
         for (Class<?> type : List.of(Heartbeat.class, HeartbeatResponse.class, HeartbeatResponse.Accepted.class)) {
@@ -86,7 +96,7 @@ public final class HeartbeatJson {
 
     public static Bytes write(Heartbeat heartbeat) {
         ObjectNode members = MAPPER.valueToTree(heartbeat);
-        members.remove(Stream.of("health", "controller", "partitioner")
+        members.remove(Stream.of("health", "controller", "partitioner", "wantedDatabase")
                 .filter(name -> members.path(name).isNull())
                 .toList());
         if (!heartbeat.awaitsProfile()) {

@@ -181,7 +181,7 @@ public final class KvPrefixHandler {
         List<ClientRequest.Count> requests = new ArrayList<>();
         for (int partition :
                 PartitionScans.partitionsWith(prefix.stored(), service.map().partitioning())) {
-            requests.add(new ClientRequest.Count(partition, prefix.database().code(), false));
+            requests.add(new ClientRequest.Count(partition, prefix.database(), false));
         }
         CountRequests.send(requests, request.calls()::send, replies -> {
             throwIfFailed(replies.failure());
@@ -190,7 +190,7 @@ public final class KvPrefixHandler {
                 return;
             }
             long keys = replies.counts().get().stream()
-                    .filter(each -> prefix.covers(KeyPrefix.of(new Database(each.database()))))
+                    .filter(each -> prefix.covers(KeyPrefix.of(each.database())))
                     .mapToLong(each -> each.keys())
                     .sum();
             request.respond(keys == 0, json -> json.writeNumberProperty("count", keys));

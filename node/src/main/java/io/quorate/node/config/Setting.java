@@ -109,8 +109,8 @@ public enum Setting {
     REDIS_DATABASE(
             range(0, 255),
             "0",
-            "Database that the clients of REDIS_PORT see as their database 0, and vice versa, so that their scripts need no "
-                    + "hash tags. Must be the same on all workers. Overrides the cluster's setting.",
+            "Number of the sharded database; 16 with the profile. The cluster stores it. Another value on a node changes it "
+                    + "if no keys would get another number, or once all nodes have that value.",
             WORKER,
             CLUSTER),
 
@@ -228,9 +228,9 @@ public enum Setting {
             "Keyspace notifications of the whole cluster, in the letters of Redis, such as 'Ex'.",
             Role.NODE),
     REDELIVER(
-            listOf(range(1, 255), 255),
+            listOf(range(0, 255), 256),
             "",
-            "Comma-separated Redis databases, from 1 to 255, in which a popped element is put back if its client may not have received it. Overrides the cluster's setting.",
+            "Comma-separated numbers of unsharded databases in which a popped element is put back if its client may not have received it. Overrides the cluster's setting.",
             WORKER,
             CLUSTER),
     SCRIPT_STEPS(

@@ -80,7 +80,7 @@ final class Users {
     /** Returns the databases of the configuration, by number. */
     private static List<Database> databases(RedisConf config, Settings settings) throws InvalidSettingsException {
         Numbering numbering = new Numbering(settings.givenNumber(Setting.REDIS_DATABASE)
-                .orElse(RedisConfig.NONE.withProfile(true, 0).database()));
+                .orElse(RedisConfig.NONE.withProfile(true).database()));
         return IntStream.range(0, config.number(Directive.DATABASES, REDIS_DATABASES, 1, Integer.MAX_VALUE))
                 .limit(Database.COUNT)
                 .mapToObj(numbering::database)

@@ -91,6 +91,7 @@ class CompactHeartbeatsTest {
                 Optional.empty(),
                 Optional.empty(),
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -11,12 +11,10 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.TreeBuilder;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.StoredString;
@@ -216,11 +214,10 @@ public final class SortCommand {
                 .raw(element)
                 .raw(pattern.view(star + 1, end))
                 .toBytes();
-        Bytes storedKey = Databases.stored(keyspace.context().database(), key);
-        if (key.isEmpty() || storedKey.length() > Limits.MAX_KEY_BYTES || ReservedKeys.matches(storedKey)) {
+        if (!keyspace.context().database().canHold(key)) {
             return Optional.empty();
         }
-        keyspace.guard().admit(storedKey, false);
+        keyspace.guard().admit(keyspace.storedKey(key), false);
         Optional<Value> value = keyspace.stored(key);
         if (end == text.length()) {
             return value.filter(Keyspace::isString).isEmpty()

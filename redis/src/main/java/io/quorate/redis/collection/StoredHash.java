@@ -11,7 +11,6 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.Tree;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +33,7 @@ public record StoredHash(StoredCollection stored, long nowMillis) {
                 stored,
                 stored.fieldTimes().isNone()
                         ? keyspace.nowMillis()
-                        : keyspace.partition()
-                                .nowMillis(Databases.stored(keyspace.context().database(), key), keyspace.nowMillis()));
+                        : keyspace.partition().nowMillis(keyspace.storedKey(key), keyspace.nowMillis()));
     }
 
     /** Returns a view in which no field has expired. */

@@ -2,9 +2,8 @@ package io.quorate.redis.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.SpaceUse;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,19 +203,19 @@ public record CommandSpec<H>(
      * Whether the permissions cover the command's keys, or its channel. As in Redis, a write command requires write
      * permission even if it ends up changing nothing.
      */
-    public boolean isAllowed(Arguments arguments, int database, Permissions permissions) {
+    public boolean isAllowed(Arguments arguments, Database database, Permissions permissions) {
         if (family == CommandFamily.PUBSUB && flags.contains(MAY_REPLICATE)) {
             return permissions.canPublish(arguments.at(1)) || Selectors.allowChannel(permissions, arguments.at(1));
         }
-        if (permissions.canWrite(Databases.prefix(database))) {
+        if (permissions.canWrite(database.prefix())) {
             return true;
         }
         boolean isLikeRedis = permissions.isRedisOnly();
-        if (isLikeRedis && sortsByPattern(arguments) && !permissions.canRead(Databases.prefix(database))) {
+        if (isLikeRedis && sortsByPattern(arguments) && !permissions.canRead(database.prefix())) {
             return false;
         }
         for (Bytes key : keys(arguments)) {
-            Bytes stored = Databases.stored(database, key);
+            Bytes stored = database.stored(key);
             if (!(changes(arguments, key, isLikeRedis) ? permissions.canWrite(stored) : permissions.canRead(stored))) {
                 return Selectors.allowKeys(this, arguments, database, permissions);
             }
@@ -238,16 +237,5 @@ public record CommandSpec<H>(
                         .mapToObj(at -> arguments.at(at + 1))
                         .anyMatch(
                                 pattern -> IntStream.range(0, pattern.length()).anyMatch(at -> pattern.at(at) == '*'));
-    }
-
-    /** Rejects keys that cannot be stored. The prefix of the database counts toward the length. */
-    public void checkKeys(Arguments arguments, int database) throws CommandException {
-        if (hasOneKey(arguments)) {
-            Databases.checkKey(arguments.at(firstKey), database);
-        } else {
-            for (Bytes key : keys(arguments)) {
-                Databases.checkKey(key, database);
-            }
-        }
     }
 }

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.PatternRules;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.RedisRules;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Glob;
 import java.util.List;
 import java.util.Set;
@@ -29,10 +29,10 @@ public final class Selectors {
     private Selectors() {}
 
     /** Whether a selector has all keys of the command. */
-    static boolean allowKeys(CommandSpec<?> spec, Arguments arguments, int database, Permissions permissions) {
+    static boolean allowKeys(CommandSpec<?> spec, Arguments arguments, Database database, Permissions permissions) {
         return permissions.redisRules().stream()
                 .map(RedisRules::patterns)
-                .anyMatch(patterns -> patterns.hasDatabase(database) && hasKeys(patterns, spec, arguments));
+                .anyMatch(patterns -> patterns.hasDatabase(database.code()) && hasKeys(patterns, spec, arguments));
     }
 
     /** Whether the command's keys and channels are those of these rules, and not only of others that the user has. */
@@ -88,10 +88,10 @@ public final class Selectors {
     }
 
     public static boolean allowReading(Permissions permissions, Bytes storedKey) {
-        int database = Databases.of(storedKey);
+        Database database = Database.of(storedKey);
         return permissions.redisRules().stream()
                 .map(RedisRules::patterns)
-                .anyMatch(patterns -> patterns.hasDatabase(database)
-                        && anyOf(patterns.readable()).test(Databases.clientKey(database, storedKey)));
+                .anyMatch(patterns -> patterns.hasDatabase(database.code())
+                        && anyOf(patterns.readable()).test(database.name(storedKey)));
     }
 }

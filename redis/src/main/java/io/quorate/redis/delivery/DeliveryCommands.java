@@ -161,8 +161,10 @@ public final class DeliveryCommands {
     private boolean putBack(Popped popped, Keyspace keyspace) {
         Bytes key = popped.undo().at(1);
         CommandSpec<LeaderCommand> push = specOf(popped.undo());
+        if (!keyspace.context().database().canHold(key)) {
+            return false;
+        }
         try {
-            push.checkKeys(popped.undo(), keyspace.context().database());
             boolean existed = keyspace.exists(key);
             push.handler().run(popped.undo(), keyspace);
             if (!existed && popped.expiresMillis() != Record.NEVER) {

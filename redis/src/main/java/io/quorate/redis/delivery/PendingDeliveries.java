@@ -6,11 +6,11 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * The pops of one database that no client is known to have received.
  *
- * <p>They are two hashes that listings omit, with the field {@code gateway:u64 number:u64} for each delivery. One has the
+ * <p>They are two internal records, hashes with the field {@code gateway:u64 number:u64} for each delivery. One has the
  * {@link Popped} elements. The other, which is read every second, has only {@code popped:u64 renewed:u64}. In both,
  * the empty field keeps the key from being deleted and created with every job. Among the leases, it holds the last
  * sequence number.
@@ -43,14 +43,18 @@ final class PendingDeliveries {
     record Lease(long gateway, long number, long popped, long renewed) {}
 
     private final Keyspace keyspace;
+    private final Bytes leasesKey;
+    private final Bytes elementsKey;
     private final StoredCollection leases;
     private final StoredCollection elements;
     private boolean isChanged;
 
     PendingDeliveries(Keyspace keyspace) throws CommandException {
-        this.keyspace = keyspace;
-        this.leases = open(ReservedKeys.LEASES);
-        this.elements = open(ReservedKeys.ELEMENTS);
+        this.keyspace = keyspace.byStoredKey();
+        this.leasesKey = InternalRecord.LEASES.in(keyspace.context().database());
+        this.elementsKey = InternalRecord.ELEMENTS.in(keyspace.context().database());
+        this.leases = open(leasesKey);
+        this.elements = open(elementsKey);
         if (leases.length() == 0) {
             elements.dictionary().range(0, elements.length()).stream()
                     .map(item -> item.key().asBuffer())
@@ -131,7 +135,7 @@ final class PendingDeliveries {
 
     /** Reads through a collection of its own, so that a large page is not in memory while the element is put back. */
     Optional<Popped> popped(Lease lease) throws CommandException {
-        Optional<Bytes> encoded = open(ReservedKeys.ELEMENTS).dictionary().get(pair(lease.gateway(), lease.number()));
+        Optional<Bytes> encoded = open(elementsKey).dictionary().get(pair(lease.gateway(), lease.number()));
         releaseMemory();
         return encoded.flatMap(Popped::decode);
     }
@@ -173,8 +177,8 @@ final class PendingDeliveries {
 
     void save() {
         if (isChanged) {
-            save(ReservedKeys.LEASES, leases);
-            save(ReservedKeys.ELEMENTS, elements);
+            save(leasesKey, leases);
+            save(elementsKey, elements);
             releaseMemory();
         }
     }

@@ -6,9 +6,10 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -19,7 +20,6 @@ import io.quorate.redis.command.CommandSpec.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntUnaryOperator;
 
 /** Commands that give a value, with its expiry time and content type, to another key. */
 public final class CopyCommands {
@@ -38,13 +38,13 @@ public final class CopyCommands {
                 KEY.writes("MOVE", 3, "Moves a key to another database.", CopyCommands::transfer));
     }
 
-    private record Target(int database, Bytes key, boolean replaces) {
-        static Target of(Arguments arguments, int selected) throws CommandException {
+    private record Target(Database database, Bytes key, boolean replaces) {
+        static Target of(Arguments arguments, Database selected) throws CommandException {
             if (arguments.keyword(0).equals("MOVE")) {
                 return new Target(parseDatabase(arguments, 2), arguments.at(1), false);
             }
             boolean replaces = false;
-            int database = selected;
+            Database database = selected;
             for (int index = 3; index < arguments.count(); index++) {
                 if (arguments.keyword(index).equals("REPLACE")) {
                     replaces = true;
@@ -58,12 +58,12 @@ public final class CopyCommands {
         }
 
         Bytes storedKey() {
-            return Databases.stored(database, key);
+            return database.stored(key);
         }
     }
 
-    private static int parseDatabase(Arguments arguments, int index) throws CommandException {
-        return (int) arguments.integerBetween(index, 0, Databases.COUNT - 1, Errors.NO_SUCH_DATABASE);
+    private static Database parseDatabase(Arguments arguments, int index) throws CommandException {
+        return new Database((int) arguments.integerBetween(index, 0, Database.COUNT - 1, Errors.NO_SUCH_DATABASE));
     }
 
     public static boolean namesDatabase(CommandSpec<?> spec) {
@@ -72,26 +72,28 @@ public final class CopyCommands {
                 || spec.name().equals("COPY");
     }
 
-    /** Replaces the valid database numbers in such a command. They follow its keys, and its options have no other numbers. */
-    public static Arguments renumbered(Arguments arguments, IntUnaryOperator stored) {
+    /** Replaces the valid database numbers in such a command with codes. They follow its keys, and its options have no other numbers. */
+    public static Arguments withCodes(Arguments arguments, Numbering numbering) {
         List<Bytes> argv = new ArrayList<>(arguments.argv());
         argv.subList(arguments.keyword(0).equals("COPY") ? 3 : argv.size() - 1, argv.size())
                 .replaceAll(word -> Arguments.number(word)
-                        .filter(number -> number >= 0 && number < Databases.COUNT)
-                        .map(number -> Bytes.utf8(Integer.toString(stored.applyAsInt(number.intValue()))))
+                        .filter(Numbering::isValid)
+                        .map(number -> Bytes.utf8(Integer.toString(
+                                numbering.database(number.intValue()).code())))
                         .orElse(word));
         return new Arguments(argv);
     }
 
     /** Returns the stored key that a valid MOVE or COPY writes in another database. */
-    public static Optional<Bytes> foreignKey(CommandSpec<?> spec, Arguments arguments, int database) {
+    public static Optional<Bytes> foreignKey(CommandSpec<?> spec, Arguments arguments, Database database) {
         if (!spec.name().equals("MOVE") && !spec.name().equals("COPY")) {
             return Optional.empty();
         }
         try {
             Target target = Target.of(arguments, database);
-            Databases.checkKey(target.key(), target.database());
-            return target.database() == database ? Optional.empty() : Optional.of(target.storedKey());
+            return target.database().equals(database) || !target.database().canHold(target.key())
+                    ? Optional.empty()
+                    : Optional.of(target.storedKey());
         } catch (CommandException invalid) {
             return Optional.empty();
         }
@@ -123,10 +125,11 @@ public final class CopyCommands {
     private static Reply transfer(Arguments arguments, Keyspace keyspace) throws CommandException {
         Bytes source = arguments.at(1);
         Target target = Target.of(arguments, keyspace.context().database());
-        if (target.storedKey().equals(Databases.stored(keyspace.context().database(), source))) {
+        if (target.database().equals(keyspace.context().database())
+                && target.key().equals(source)) {
             throw new CommandException("ERR source and destination objects are the same");
         }
-        if (Databases.canHold(target.database(), target.key())) {
+        if (target.database().canHold(target.key())) {
             keyspace.guard().admit(target.storedKey(), true);
         }
         boolean isMoved = arguments.keyword(0).equals("MOVE");
@@ -149,7 +152,7 @@ public final class CopyCommands {
             throws CommandException {
         Value value = keyspace.stored(arguments.at(1)).orElseThrow();
         long expires = keyspace.expiresMillis(arguments.at(1));
-        Bytes movedFrom = isMoved ? Databases.stored(keyspace.context().database(), arguments.at(1)) : null;
+        Bytes movedFrom = isMoved ? keyspace.storedKey(arguments.at(1)) : null;
         return keyspace.inDatabase(target.database(), arguments, (_, other) -> {
             if (!target.replaces() && other.exists(target.key())) {
                 return Reply.ZERO;

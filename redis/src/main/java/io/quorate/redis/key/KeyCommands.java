@@ -11,7 +11,6 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
@@ -111,7 +110,7 @@ public final class KeyCommands {
     private static Reply revisions(Arguments arguments, Keyspace keyspace) {
         List<Reply> numbers = new ArrayList<>();
         for (Bytes key : arguments.from(1)) {
-            Bytes stored = Databases.stored(keyspace.context().database(), key);
+            Bytes stored = keyspace.storedKey(key);
             Revision revision = keyspace.revision(stored);
             if (revision.equals(Revision.NONE)) {
                 Revision removal = latest(keyspace.partition().watchRemoval(stored), keyspace, stored);

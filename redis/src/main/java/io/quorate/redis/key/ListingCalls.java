@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -54,7 +55,7 @@ public final class ListingCalls {
     }
 
     private static void checkDatabase(Keyspace keyspace) throws CommandException {
-        if (keyspace.context().database() == 0) {
+        if (keyspace.context().database().isSharded()) {
             throw CommandException.limit("ERR a script or transaction cannot list the keys of the sharded database:"
                     + " send the command by itself, or use another database");
         }
@@ -94,7 +95,7 @@ public final class ListingCalls {
 
     private static Reply scan(Arguments arguments, Keyspace keyspace) throws CommandException {
         RedisEnvironment environment = keyspace.context().environment();
-        int database = keyspace.context().database();
+        Database database = keyspace.context().database();
         Optional<Bytes> spelled = position(arguments.at(1));
         long cursor = spelled.isPresent() ? 0 : ScanOptions.cursor(arguments.at(1));
         // An unknown cursor starts again, which may repeat keys but misses none.

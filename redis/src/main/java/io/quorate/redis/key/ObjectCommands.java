@@ -10,7 +10,6 @@ import io.quorate.core.collection.CompactSize;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
@@ -124,7 +123,7 @@ public final class ObjectCommands {
         long record = isCompact
                 ? CompactSize.KEY_BYTES + key.length() + CompactSize.ofValue(value)
                 : (long) RECORD_OVERHEAD_BYTES
-                        + Databases.stored(keyspace.context().database(), key).length()
+                        + keyspace.storedKey(key).length()
                         + value.bytes().length();
         return record
                 + open(value, keyspace)

@@ -5,6 +5,7 @@ import io.quorate.api.Value;
 import io.quorate.core.Checksums;
 import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.ByteUnpacker;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -16,7 +17,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
- * The indexes of a database, as the key {@link ReservedKeys#INDEXES} stores them.
+ * The indexes of a database, as the record {@link InternalRecord#INDEXES} stores them.
  * <pre>
  * catalog = version:varint count:varint command* crc32c:u32
  * command = count:varint argument:string*

@@ -5,15 +5,15 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
@@ -63,9 +63,7 @@ public final class IndexCommands {
     }
 
     private static CommandSpec<LeaderCommand> reads(String name, int arity, String summary, LeaderCommand command) {
-        // The catalog is a reserved key, which no other command of a client can name.
-        LeaderCommand unrestricted = (arguments, keyspace) -> keyspace.withReservedKeys(arguments, command);
-        return CommandFamily.SEARCH.reads(name, arity, summary, unrestricted).withKeys(0, 0, 0);
+        return CommandFamily.SEARCH.reads(name, arity, summary, command).withKeys(0, 0, 0);
     }
 
     private static CommandSpec<LeaderCommand> writes(String name, int arity, String summary, LeaderCommand command) {
@@ -73,17 +71,21 @@ public final class IndexCommands {
     }
 
     private static IndexCatalog load(Keyspace keyspace) throws CommandException {
-        if (keyspace.context().database() == 0) {
+        if (keyspace.context().database().isSharded()) {
             throw CommandException.limit(
                     "ERR an index needs a database in one partition, but this one spans all:"
                             + " SELECT another database on the Redis port. With REDIS_PROFILE=yes, database 0 is in one partition");
         }
-        Optional<Value> stored = keyspace.stored(ReservedKeys.INDEXES);
+        Optional<Value> stored = keyspace.byStoredKey().stored(catalogKey(keyspace));
         return stored.isEmpty()
                 ? IndexCatalog.empty()
                 : IndexCatalog.decode(stored.get())
-                        .orElseThrow(() -> CommandException.limit("ERR the key " + ReservedKeys.INDEXES
-                                + " holds no definitions of indexes: flush the database"));
+                        .orElseThrow(() -> CommandException.limit(
+                                "ERR the definitions of the indexes are unreadable: flush the database"));
+    }
+
+    private static Bytes catalogKey(Keyspace keyspace) {
+        return InternalRecord.INDEXES.in(keyspace.context().database());
     }
 
     private static Reply save(IndexCatalog catalog, Keyspace keyspace) throws CommandException {
@@ -93,21 +95,21 @@ public final class IndexCommands {
                     + " indexes, whose definitions have at most " + Limits.MAX_VALUE_BYTES + " bytes together");
         }
         if (catalog.definitions().isEmpty()) {
-            keyspace.delete(ReservedKeys.INDEXES);
+            keyspace.byStoredKey().delete(catalogKey(keyspace));
         } else {
-            keyspace.put(ReservedKeys.INDEXES, encoded, Lifetime.FOREVER);
+            keyspace.byStoredKey().put(catalogKey(keyspace), encoded, Lifetime.FOREVER);
         }
         return Reply.OK;
     }
 
     /** Whoever may write all keys of an index may define it. */
     private static IndexDefinition permitted(IndexDefinition index, Keyspace keyspace) throws CommandException {
-        int database = keyspace.context().database();
+        Database database = keyspace.context().database();
         for (Bytes prefix : index.prefixes()) {
-            if (!prefix.isEmpty() && !Databases.fits(database, prefix)) {
+            if (!database.canHold(prefix)) {
                 throw CommandException.limit("ERR the prefix is longer than any key");
             }
-            keyspace.guard().admit(Databases.stored(database, prefix), true);
+            keyspace.guard().admit(database.storedPrefix(prefix), true);
         }
         return index;
     }
@@ -204,7 +206,7 @@ public final class IndexCommands {
     }
 
     private static Reply list(Arguments arguments, Keyspace keyspace) throws CommandException {
-        IndexCatalog catalog = keyspace.context().database() == 0 ? IndexCatalog.empty() : load(keyspace);
+        IndexCatalog catalog = keyspace.context().database().isSharded() ? IndexCatalog.empty() : load(keyspace);
         if (arguments.count() == 2 && arguments.keyword(1).equals(WITH_COMMANDS)) {
             return Reply.array(catalog.commands(), command -> Reply.array(command.argv(), Reply.Bulk::new));
         }

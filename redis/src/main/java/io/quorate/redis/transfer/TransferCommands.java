@@ -10,16 +10,15 @@ import io.quorate.api.Value;
 import io.quorate.core.collection.ChunkedString;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.StoredString;
@@ -30,7 +29,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The commands with which a gateway transfers collections and chunked strings. They take stored keys, and so run in database 0. They
+ * The commands with which a gateway transfers collections and chunked strings. They take stored keys. They
  * are in no command table, so neither a client nor a script can call them.
  */
 public final class TransferCommands {
@@ -116,7 +115,7 @@ public final class TransferCommands {
      * Returns an atomic command that adds elements to those under {@code source}, and moves the result to {@code
      * target}. Its reply is OK, an error, or one of the constants of this class.
      *
-     * @param source a {@linkplain StagingKeys staging key}; empty for the first part
+     * @param source a {@linkplain InternalRecord#upload staging key}; empty for the first part
      * @param target the next staging key, or the collection's key for the last part
      * @param expected the revision that the collection's key must have; {@link Revision#NONE} if it must not exist
      */
@@ -159,7 +158,7 @@ public final class TransferCommands {
         if (collection.type() == CollectionType.STRING && collection.length() > maxBytes) {
             throw new CommandException("ERR a value has at most " + maxBytes + " bytes (MAX_VALUE_BYTES)");
         }
-        long ttlMillis = isLast ? arguments.integer(5) : StagingKeys.TTL_MILLIS;
+        long ttlMillis = isLast ? arguments.integer(5) : InternalRecord.UPLOAD_TTL_MILLIS;
         long expiresMillis = ttlMillis > 0 ? keyspace.nowMillis() + ttlMillis : arguments.integer(6);
         keyspace.delete(target);
         Bytes owner = staged.isPresent() ? source : target;
@@ -227,21 +226,17 @@ public final class TransferCommands {
         return reply(keyspace, arguments.at(1), Optional.ofNullable(value));
     }
 
-    /** Returns an atomic command that stores a chunked string under one of the key's {@link StagingKeys}. */
+    /** Returns an atomic command that stores a chunked string under a {@linkplain InternalRecord#upload staging key}. */
     public static AtomicCommand stage(Bytes key, Bytes staging, Value value) {
         return command(STAGE, key, staging, value.contentType(), value.bytes());
     }
 
     private static Reply runStage(Arguments arguments, Keyspace keyspace) throws CommandException {
-        // Its staging key is inside the database, so FLUSHDB would remove the pages but not the key.
-        if (arguments.at(1).equals(Databases.prefix(Databases.of(arguments.at(1))))) {
-            throw new CommandException("ERR the marker of a database has at most " + Limits.MAX_VALUE_BYTES + " bytes");
-        }
         StoredString.put(
                 keyspace,
                 arguments.at(2),
                 StoredString.valueOf(arguments.at(4), arguments.at(3).asUtf8().orElseThrow()),
-                new Lifetime.For(StagingKeys.TTL_MILLIS));
+                new Lifetime.For(InternalRecord.UPLOAD_TTL_MILLIS));
         return Reply.OK;
     }
 

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
@@ -261,7 +262,7 @@ class BlockingTest {
                 new Arguments(Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList());
         boolean writes =
                 LeaderCommands.find(command).map(spec -> spec.mayWrite()).orElse(true);
-        return new RedisBatch(0, 1, 0, 1 << 20, writes, List.of(command));
+        return new RedisBatch(0, 1, Database.SHARDED, 1 << 20, writes, List.of(command));
     }
 
     private long block(String worker, String line) {

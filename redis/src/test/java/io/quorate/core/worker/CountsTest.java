@@ -3,6 +3,7 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import java.util.List;
@@ -17,11 +18,11 @@ class CountsTest extends RedisScenario {
 
     /** Returns the database, the keys and the keys with a TTL of each prefix. */
     private List<String> count(int database) {
-        cluster.submit("count", "w3", new ClientRequest.Count(0, database, true), TIMEOUT_NANOS);
+        cluster.submit("count", "w3", new ClientRequest.Count(0, new Database(database), true), TIMEOUT_NANOS);
         run("settle");
         return ((ClientReply.Counted) cluster.response("count"))
                 .counts().orElseThrow().stream()
-                        .map(each -> each.owner() + " " + each.keys() + " " + each.expiring())
+                        .map(each -> each.database().code() + " " + each.keys() + " " + each.expiring())
                         .toList();
     }
 

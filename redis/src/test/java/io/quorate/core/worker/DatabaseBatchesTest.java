@@ -3,13 +3,17 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
+import io.quorate.api.WatchRequest;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.wire.EntryCodecV1;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +37,7 @@ class DatabaseBatchesTest extends RedisScenario {
     void everyReplicaAgreesWithAModelThroughFlushesAndEvictions(long seed) {
         Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         List<Integer> databases = List.of(0, 1, 10, 2);
-        List<String> names = List.of("a", "b", "{redis:1", "{redis:1~", "{redis:3}a", "~");
+        List<String> names = List.of("a", "b", "{redis:1", "{redis:1~", "{redis:03}a", "~");
         Map<Integer, Set<String>> model = new TreeMap<>();
         for (int step = 0; step < 150; step++) {
             int database = databases.get(random.nextInt(databases.size()));
@@ -59,7 +63,7 @@ class DatabaseBatchesTest extends RedisScenario {
         }
         run("wait 1s", "settle", "checkpoint w2", "crash w2", "restart w2", "wait 1s", "settle");
         model.forEach((database, keys) -> names.forEach(name -> {
-            Bytes stored = Databases.stored(database, Bytes.utf8(name));
+            Bytes stored = new Database(database).stored(Bytes.utf8(name));
             assertThat(cluster.all()).allMatch(worker -> worker.held(stored).isEmpty() != keys.contains(name));
         }));
     }
@@ -99,8 +103,18 @@ class DatabaseBatchesTest extends RedisScenario {
         call(2, "SET a 1");
         call(1, "FLUSHDB");
         assertThat(endedWatches("1-3")).containsExactly("", "{redis:", "{redis:1}", "{redis:1}a");
+        assertThat(endsShardedWatch("1-3")).isFalse();
         call(0, "FLUSHDB");
-        assertThat(endedWatches("1-4")).containsExactly("", "a", "{redis:", "{redis:3}");
+        assertThat(endedWatches("1-4")).containsExactly("", "a", "{redis:");
+        assertThat(endsShardedWatch("1-4")).isTrue();
+    }
+
+    private boolean endsShardedWatch(String after) {
+        Bytes prefix = KeyPrefix.of(Database.SHARDED).encode();
+        var request = new WatchRequest(0, prefix, Revision.parse(after), 0, 1_000, 0);
+        cluster.submit(after, "w1", new ClientRequest.Watch(request), TIMEOUT_NANOS);
+        run("settle");
+        return cluster.response(after).toString().contains("POSITION_GONE");
     }
 
     private List<String> endedWatches(String after) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.SizeLimit.Policy;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.replica.table.MemoryRange;
 import java.util.List;
@@ -82,13 +83,13 @@ class EvictionOrderTest extends RedisScenario {
 
     private long flushedBytes() {
         return cluster.worker("w1").disk.counts(ScenarioCluster.PARTITION, MemoryRange.NONE).stream()
-                .filter(counts -> counts.database() == 1)
+                .filter(counts -> counts.database().code() == 1)
                 .mapToLong(KeyCounts::bytes)
                 .sum();
     }
 
     private void limit(long bytes, Policy policy) {
-        limits = List.of(new SizeLimit(1, bytes, policy));
+        limits = List.of(new SizeLimit(new Database(1), bytes, policy));
     }
 
     /** Limits the database to a share of its present size, and returns the limit. */

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -123,7 +124,7 @@ class FeedsTest {
     private void send(String... words) {
         AtomicCommand atomicCommand =
                 new Arguments(Stream.of(words).map(Bytes::utf8).toList());
-        var request = new RedisBatch(0, 1, 0, 1 << 20, true, List.of(atomicCommand));
+        var request = new RedisBatch(0, 1, Database.SHARDED, 1 << 20, true, List.of(atomicCommand));
         cluster.submit("run", "w1", new ClientRequest.Redis(request), 30_000 * Now.NANOS_PER_MILLI);
     }
 

@@ -10,7 +10,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.SizeLimit.Policy;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.core.replica.resource.DiskSpace;
 import io.quorate.redis.delivery.DeliveryTracker;
 import java.util.List;
@@ -32,7 +32,7 @@ class FullDatabaseTest extends RedisScenario {
         call(1, "XADD s 1-1 f v", "XADD s 2-1 f v", "XGROUP CREATE s g 0", "XREADGROUP GROUP g c COUNT 1 STREAMS s >");
         call(1, "SADD set a b", "SET string v", "RPUSH jobs a b");
         IntStream.range(0, 8).forEach(_ -> call(1, "RPUSH big" + (" " + VALUE).repeat(100)));
-        limits = List.of(new SizeLimit(1, 400_000, Policy.NOEVICTION));
+        limits = List.of(new SizeLimit(new Database(1), 400_000, Policy.NOEVICTION));
         assertThat(call(1, "SET more 1")).startsWith("OOM ");
     }
 
@@ -90,7 +90,7 @@ class FullDatabaseTest extends RedisScenario {
         "RPUSH k%d 100000%03d, 22000"
     })
     void whatFitsIntoTheCompactEncodingsOfRedisFitsALimit(String command, long limit) {
-        limits = List.of(new SizeLimit(1, limit, Policy.NOEVICTION));
+        limits = List.of(new SizeLimit(new Database(1), limit, Policy.NOEVICTION));
         for (int key = 0; key < 30; key++) {
             int name = key;
             call(
@@ -101,7 +101,7 @@ class FullDatabaseTest extends RedisScenario {
         }
         run("wait 3000ms", "settle");
         assertThat(call(1, "SET more 1")).isEqualTo("OK");
-        limits = List.of(new SizeLimit(1, limit / 2, Policy.NOEVICTION));
+        limits = List.of(new SizeLimit(new Database(1), limit / 2, Policy.NOEVICTION));
         assertThat(call(1, "SET more 1")).startsWith("OOM ");
     }
 
@@ -157,7 +157,7 @@ class FullDatabaseTest extends RedisScenario {
     @Test
     void aWriteOutlastsAnEvictionThatFreesNothing() {
         IntStream.range(0, 20).forEach(key -> call(1, "SET key" + key + " " + VALUE));
-        limits = List.of(new SizeLimit(1, 18_000, Policy.VOLATILE_TTL));
+        limits = List.of(new SizeLimit(new Database(1), 18_000, Policy.VOLATILE_TTL));
         call(1, "SET more 1");
         assertThat(call(1, "SET more 1")).startsWith("OOM ");
         // The sweeper's pause ends, so that it removes the keys during the eviction.
@@ -173,7 +173,7 @@ class FullDatabaseTest extends RedisScenario {
 
     private String putOverHttp() {
         var put = new Command.Put(
-                Databases.stored(1, Bytes.utf8("more")),
+                new Database(1).stored(Bytes.utf8("more")),
                 Value.raw(Bytes.utf8("1"), ""),
                 Condition.ALWAYS,
                 Lifetime.FOREVER);

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.RedisOutcome;
@@ -189,7 +189,8 @@ class KeyLocksTest extends RedisScenario {
         if (isSnapshot) {
             start("waiting", "QUORATE.SNAPSHOT s {redis:1} 60000");
         } else {
-            var scan = new ScanRequest(0, Databases.prefix(1), Bytes.EMPTY, 10, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
+            var scan = new ScanRequest(
+                    0, new Database(1).prefix(), Bytes.EMPTY, 10, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
             cluster.submit("waiting", "w3", new ClientRequest.Scan(scan), TIMEOUT_NANOS);
             run("settle");
         }
@@ -217,7 +218,7 @@ class KeyLocksTest extends RedisScenario {
     private void submit(String name, String... lines) {
         List<AtomicCommand> commands =
                 Stream.of(lines).map(RedisScenario::atomicCommand).toList();
-        var batch = new RedisBatch(0, 1, 1, 1 << 20, true, commands);
+        var batch = new RedisBatch(0, 1, new Database(1), 1 << 20, true, commands);
         cluster.submit(name, "w3", new ClientRequest.Redis(batch), TIMEOUT_NANOS);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
@@ -21,7 +22,6 @@ import io.quorate.redis.LeaderCommands;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -405,12 +405,12 @@ class RedisEvaluatorTest {
         String first = atomicCommands.getFirst().commands().getFirst().keyword(0);
         Bytes endless = Bytes.utf8("endless");
         List<RedisBatch.Script> scripts = first.equals("EVALSHA")
-                ? List.of(new RedisBatch.Script(endless, Optional.of(endless), OptionalInt.empty()))
+                ? List.of(new RedisBatch.Script(endless, Optional.of(endless), Optional.empty()))
                 : List.of();
         var request = new RedisBatch(
                 0,
                 1,
-                0,
+                Database.SHARDED,
                 1 << 20,
                 !first.endsWith("GET"),
                 atomicCommands,

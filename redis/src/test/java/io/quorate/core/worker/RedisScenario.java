@@ -3,12 +3,14 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Space;
-import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
@@ -21,6 +23,7 @@ import io.quorate.redis.LeaderCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +49,10 @@ abstract class RedisScenario {
 
     String gateway() {
         return "w3";
+    }
+
+    int initialLevel() {
+        return FeatureLevel.CURRENT;
     }
 
     void attach(ScenarioWorker worker) {
@@ -76,15 +83,12 @@ abstract class RedisScenario {
             }
 
             @Override
-            public boolean storesReadOnly(int partition) {
-                return worker.disk
-                        .snapshot()
-                        .read(partition, Space.SYSTEM, SystemKeys.READ_ONLY)
-                        .isPresent();
+            public boolean mayStore(int partition, Space space, Bytes key) {
+                return worker.disk.snapshot().read(partition, space, key).isPresent();
             }
         };
         worker.act(core -> {
-            core.level(FeatureLevel.CURRENT);
+            core.level(initialLevel());
             core.attach(environment);
         });
     }
@@ -115,7 +119,7 @@ abstract class RedisScenario {
     }
 
     void send(int database, List<AtomicCommand> atomicCommands) {
-        var request = new RedisBatch(0, 1, database, 1 << 20, true, atomicCommands);
+        var request = new RedisBatch(0, 1, new Database(database), 1 << 20, true, atomicCommands);
         cluster.answered(0, PENDING);
         Now now = cluster.now();
         cluster.worker(gateway())
@@ -132,6 +136,18 @@ abstract class RedisScenario {
             replies.addAll(done().replies());
         }
         return text(replies);
+    }
+
+    /** Returns the text of the response to a write over HTTP. */
+    String httpWrite(Command... commands) {
+        String name = List.of(commands).toString();
+        cluster.submit(
+                name,
+                "w3",
+                new ClientRequest.Write(new WriteRequest(List.of(commands), Optional.empty())),
+                TIMEOUT_NANOS);
+        run("settle");
+        return cluster.response(name).toString();
     }
 
     /** Like {@link #call}, and checks how many of the commands have exceeded the short budget. */

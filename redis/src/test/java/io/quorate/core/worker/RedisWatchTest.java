@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ class RedisWatchTest extends RedisScenario {
     }
 
     private String exec(String transaction) {
-        Map<Bytes, Revision> keys = Map.of(Databases.stored(1, Bytes.utf8("k")), watched);
+        Map<Bytes, Revision> keys = Map.of(new Database(1).stored(Bytes.utf8("k")), watched);
         send(1, List.of(AtomicCommand.transaction(atomicCommand(transaction).commands(), keys)));
         awaitReply();
         return replies();
@@ -90,7 +90,7 @@ class RedisWatchTest extends RedisScenario {
     void aKeyThatWasCreatedAndEvicted() {
         watch();
         call(1, "SET k 1 EX 1000");
-        limits = List.of(new SizeLimit(1, SizeLimit.MIN_BYTES, SizeLimit.Policy.VOLATILE_RANDOM));
+        limits = List.of(new SizeLimit(new Database(1), SizeLimit.MIN_BYTES, SizeLimit.Policy.VOLATILE_RANDOM));
         call(1, "MSET a %1$s b %1$s".formatted("v".repeat(600_000)));
         for (int round = 0; round < 500 && evictedKeys == 0; round++) {
             run("wait 10ms", "settle");

@@ -3,6 +3,7 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
@@ -135,7 +136,7 @@ class RunningJobsTest extends RedisScenario {
     }
 
     private static ClientRequest request(AtomicCommand command) {
-        return new ClientRequest.Redis(new RedisBatch(0, 1, 1, 1 << 20, true, List.of(command)));
+        return new ClientRequest.Redis(new RedisBatch(0, 1, new Database(1), 1 << 20, true, List.of(command)));
     }
 
     private long nowMillis() {

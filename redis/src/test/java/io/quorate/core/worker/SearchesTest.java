@@ -3,13 +3,13 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Record;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ class SearchesTest extends RedisScenario {
 
         @Override
         public KeyRanges covered() {
-            return KeyRanges.withPrefixes(List.of(Databases.prefix(1)));
+            return KeyRanges.withPrefixes(List.of(new Database(1).prefix()));
         }
 
         @Override
@@ -97,7 +97,7 @@ class SearchesTest extends RedisScenario {
         var batch = new RedisBatch(
                 0,
                 1,
-                1,
+                new Database(1),
                 1 << 20,
                 true,
                 List.of(atomicCommand(command)),

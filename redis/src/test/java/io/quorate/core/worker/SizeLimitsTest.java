@@ -10,7 +10,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.SizeLimit.Policy;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,7 +24,7 @@ class SizeLimitsTest extends RedisScenario {
     private static final String VALUE = "v".repeat(1_000);
 
     private void limit(Policy policy) {
-        limits = List.of(new SizeLimit(1, LIMIT, policy));
+        limits = List.of(new SizeLimit(new Database(1), LIMIT, policy));
     }
 
     private String set(String key, String options) {
@@ -33,7 +33,7 @@ class SizeLimitsTest extends RedisScenario {
 
     private String putOverHttp(String key) {
         var put = new Command.Put(
-                Databases.stored(1, Bytes.utf8(key)),
+                new Database(1).stored(Bytes.utf8(key)),
                 Value.raw(Bytes.utf8(VALUE), ""),
                 Condition.ALWAYS,
                 Lifetime.FOREVER);
@@ -78,10 +78,10 @@ class SizeLimitsTest extends RedisScenario {
         assertThat(cluster.all())
                 .allMatch(worker -> left
                         == IntStream.range(0, 300)
-                                .filter(number -> !worker.held(Databases.stored(1, Bytes.utf8("k" + number)))
+                                .filter(number -> !worker.held(new Database(1).stored(Bytes.utf8("k" + number)))
                                         .isEmpty())
                                 .count());
-        assertThat(cluster.worker("w1").held(Databases.prefix(1))).isNotEmpty();
+        assertThat(cluster.worker("w1").held(new Database(1).prefix())).isNotEmpty();
         assertThat(call(2, "GET other")).isEqualTo("1");
     }
 

@@ -3,9 +3,9 @@ package io.quorate.core.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.RedisOutcome;
@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -82,11 +81,11 @@ class ThresholdsTest extends RedisScenario {
     @Test
     void aFlushStaysShortAlthoughItReadsMuch() {
         for (int database = 1; database <= 5; database++) {
-            call(0, "SETRANGE " + Databases.prefix(database).asUtf8().orElseThrow() + " 1048575 x");
+            call(0, "SETRANGE " + new Database(database).prefix().asUtf8().orElseThrow() + " 1048575 x");
         }
         assertThat(call(0, "FLUSHDB")).isEqualTo("OK");
         assertThat(leader().longRequests()).isZero();
-        assertThat(call(0, "EXISTS " + Databases.prefix(1).asUtf8().orElseThrow()))
+        assertThat(call(0, "EXISTS " + new Database(1).prefix().asUtf8().orElseThrow()))
                 .isEqualTo("0");
     }
 
@@ -122,11 +121,11 @@ class ThresholdsTest extends RedisScenario {
         var request = new RedisBatch(
                 0,
                 1,
-                1,
+                new Database(1),
                 1 << 20,
                 false,
                 List.of(atomicCommand("EVALSHA_RO chase 0")),
-                List.of(new RedisBatch.Script(chase.sha1(), Optional.of(chase.source()), OptionalInt.empty())),
+                List.of(new RedisBatch.Script(chase.sha1(), Optional.of(chase.source()), Optional.empty())),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.PartitionFixture;
 import java.util.HexFormat;
 import java.util.List;
@@ -119,7 +119,7 @@ class RedeliveryTest {
         sweep(2, gateway);
 
         Record leases =
-                partition.unexpired(Databases.stored(1, ReservedKeys.LEASES)).orElseThrow();
+                partition.unexpired(InternalRecord.LEASES.in(new Database(1))).orElseThrow();
         assertThat(StoredCollection.lengthOf(leases.value())).isEqualTo(1_024 + 2);
     }
 
@@ -130,13 +130,13 @@ class RedeliveryTest {
         calls("RPUSH l a");
         gateway.abandon(pop("RPOP l"));
         sweep(1, gateway);
-        assertThat(field(ReservedKeys.LEASES, "00").isPresent()).isEqualTo(isCounted);
-        assertThat(field(ReservedKeys.LEASES, "7ef80fe3c1d0433000000001"))
+        assertThat(field(InternalRecord.LEASES, "00").isPresent()).isEqualTo(isCounted);
+        assertThat(field(InternalRecord.LEASES, "7ef80fe3c1d0433000000001"))
                 .isEqualTo(Optional.of(hex("010000000000000000")).filter(_ -> isCounted));
 
         pop("RPOP l");
 
-        assertThat(field(ReservedKeys.ELEMENTS, GATEWAY + "0000000000000002"))
+        assertThat(field(InternalRecord.ELEMENTS, GATEWAY + "0000000000000002"))
                 .contains(hex(start + "7fffffffffffffff000000055250555348000000016c0000000161"));
     }
 
@@ -162,7 +162,7 @@ class RedeliveryTest {
         sweep(3, gateway, other);
 
         assertThat(partition.keys).isEqualTo(before);
-        assertThat(field(ReservedKeys.LEASES, GATEWAY)).isEmpty();
+        assertThat(field(InternalRecord.LEASES, GATEWAY)).isEmpty();
     }
 
     @Test
@@ -244,7 +244,7 @@ class RedeliveryTest {
     void aForeignValueInAReservedKeyIsReplaced(String name, String write, int kept) {
         calls("RPUSH l a b", write);
         gateway.abandon(pop("LPOP l"));
-        Record foreign = partition.keys.remove(Databases.stored(1, Bytes.utf8("x")));
+        Record foreign = partition.keys.remove(new Database(1).stored(Bytes.utf8("x")));
         partition.keys.compute(Bytes.utf8("{redis:1}.quorate-delivery-" + name), (_, _) -> foreign);
         gateway.abandon(pop("LPOP l"));
         sweep(1, gateway);
@@ -255,7 +255,7 @@ class RedeliveryTest {
     void theTtlOfAReservedKeyIsRemoved() {
         calls("RPUSH l a");
         pop("LPOP l");
-        Bytes key = Databases.stored(1, ReservedKeys.ELEMENTS);
+        Bytes key = InternalRecord.ELEMENTS.in(new Database(1));
         partition.keys.computeIfPresent(key, (_, stored) -> Record.of(stored.value(), stored.revision(), 0, 5_000));
         sweep(1, gateway);
         assertThat(partition.unexpired(key).map(Record::expiresMillis)).contains(Record.NEVER);
@@ -265,17 +265,17 @@ class RedeliveryTest {
     void aPendingDeliveryHasAFixedFormat() {
         calls("RPUSH l a");
         pop("RPOP l");
-        assertThat(field(ReservedKeys.LEASES, GATEWAY)).contains(hex("0000000000000001"));
-        assertThat(Stream.of(ReservedKeys.LEASES, ReservedKeys.ELEMENTS)
+        assertThat(field(InternalRecord.LEASES, GATEWAY)).contains(hex("0000000000000001"));
+        assertThat(Stream.of(InternalRecord.LEASES, InternalRecord.ELEMENTS)
                         .flatMap(key -> field(key, GATEWAY + "0000000000000001").stream()))
                 .containsExactly(
                         hex("00000000000000000000000000000001"),
                         hex("017fffffffffffffff000000055250555348000000016c0000000161"));
-        assertThat(partition.call("DEL", ReservedKeys.LEASES)).isEqualTo(Reply.ZERO);
+        assertThat(partition.call("DEL", ".quorate-delivery-leases")).isEqualTo(Reply.ZERO);
     }
 
-    private Optional<Bytes> field(Bytes key, String digits) {
-        Record stored = partition.unexpired(Databases.stored(1, key)).orElseThrow();
+    private Optional<Bytes> field(InternalRecord record, String digits) {
+        Record stored = partition.unexpired(record.in(new Database(1))).orElseThrow();
         return StoredCollection.open(stored.value(), (_, _) -> null)
                 .dictionary()
                 .get(hex(digits));

@@ -8,7 +8,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.PartitionFixture;
 import java.util.ArrayList;
@@ -255,7 +255,7 @@ class JsonModelTest {
     /** An earlier release can have stored any bytes with the content type of documents. */
     @Test
     void noDamagedPathOrDocumentCrashesACommand() {
-        Bytes key = Databases.stored(1, Bytes.utf8("k"));
+        Bytes key = new Database(1).stored(Bytes.utf8("k"));
         int rejected = 0;
         for (int round = 0; round < 3 * ROUNDS; round++) {
             JsonNode document = json.value(3);

@@ -7,7 +7,7 @@ import io.quorate.api.CollectionSummary;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.core.collection.StoredCollection;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.CommandFixture;
 import io.quorate.redis.PartitionFixture;
@@ -39,7 +39,7 @@ class LargeDocumentsTest {
     void aDocumentMovesIntoChunksAndBack() {
         assertThat(call("JSON.SET", "k", "$", array(100_000))).isEqualTo("OK");
         assertThat(CollectionSummary.of(StoredCollection.summarize(partition
-                                .unexpired(Databases.stored(1, Bytes.utf8("k")))
+                                .unexpired(new Database(1).stored(Bytes.utf8("k")))
                                 .orElseThrow())
                         .value()))
                 .contains(new CollectionSummary("document", array(100_000).length()));

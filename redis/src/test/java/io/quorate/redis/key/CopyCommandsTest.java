@@ -11,7 +11,7 @@ import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.redis.CommandFixture;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +29,7 @@ class CopyCommandsTest {
     @BeforeEach
     void store() {
         redis.stored.put(
-                Databases.stored(1, Bytes.utf8("a")),
+                new Database(1).stored(Bytes.utf8("a")),
                 Record.of(JSON, new Revision(1, 1), 0, CommandFixture.NOW_MILLIS + 700));
         redis.call("SET b old");
         redis.events();

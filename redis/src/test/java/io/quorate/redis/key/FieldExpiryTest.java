@@ -10,9 +10,9 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.redis.CommandFixture;
@@ -22,7 +22,7 @@ import io.quorate.redis.transfer.TransferCommands;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +41,7 @@ class FieldExpiryTest {
         CommandFixture redis = new CommandFixture(CommandFixture.NOW_MILLIS + millis);
         Value value = Value.raw(Bytes.wrap(HexFormat.of().parseHex(FIXTURE)), CollectionType.HASH.contentType());
         redis.stored.put(
-                Databases.stored(1, KEY), offset.toWallTime(Record.of(value, new Revision(1, 1), 0, Record.NEVER)));
+                new Database(1).stored(KEY), offset.toWallTime(Record.of(value, new Revision(1, 1), 0, Record.NEVER)));
         return redis;
     }
 
@@ -134,6 +134,6 @@ class FieldExpiryTest {
         return new Interpreter(redis.keyspace)
                 .run(
                         ElementEdit.of(KEY, 0, pair),
-                        new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, OptionalInt.empty()));
+                        new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, Optional.empty()));
     }
 }

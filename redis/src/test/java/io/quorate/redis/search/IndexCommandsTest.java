@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.CommandFixture;
 import java.util.HexFormat;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class IndexCommandsTest {
@@ -17,8 +18,14 @@ class IndexCommandsTest {
 
     private final CommandFixture redis = new CommandFixture();
 
+    private Optional<Value> stored() {
+        return redis.keyspace
+                .byStoredKey()
+                .stored(InternalRecord.INDEXES.in(redis.keyspace.context().database()));
+    }
+
     private Value catalog() {
-        return redis.keyspace.stored(ReservedKeys.INDEXES).orElseThrow();
+        return stored().orElseThrow();
     }
 
     @Test
@@ -65,15 +72,15 @@ class IndexCommandsTest {
         assertThat(redis.call("FT._LIST")).isEqualTo("one");
         assertThat(redis.call("FT.SEARCH current *")).isEqualTo("current: no such index");
         assertThat(redis.call("FT.DROPINDEX one")).isEqualTo("OK");
-        assertThat(redis.keyspace.exists(ReservedKeys.INDEXES)).isFalse();
+        assertThat(stored()).isEmpty();
     }
 
     @Test
     void noOtherCommandReachesTheCatalog() {
         redis.call("FT.CREATE index SCHEMA a TAG");
         Value before = catalog();
-        assertThat(redis.call("DEL " + ReservedKeys.INDEXES)).isEqualTo("0");
-        assertThat(redis.call("SET " + ReservedKeys.INDEXES + " x")).contains("reserved for search indexes");
+        assertThat(redis.call("DEL .quorate-search-indexes")).isEqualTo("0");
+        assertThat(redis.call("SET .quorate-search-indexes x")).isEqualTo("OK");
         assertThat(catalog()).isEqualTo(before);
     }
 

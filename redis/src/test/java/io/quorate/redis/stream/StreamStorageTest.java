@@ -8,8 +8,8 @@ import io.quorate.api.Revision;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.Tree;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.redis.CommandFixture;
 import java.util.HexFormat;
 import java.util.List;
@@ -80,7 +80,7 @@ class StreamStorageTest {
     private long bytesWrittenByAnEmptyReadAfter(long millis) {
         CommandFixture later = new CommandFixture(CommandFixture.NOW_MILLIS + millis);
         later.stored.put(
-                Databases.stored(1, KEY),
+                new Database(1).stored(KEY),
                 Record.of(redis.keyspace.stored(KEY).orElseThrow(), new Revision(1, 1), 0, Record.NEVER));
         assertThat(later.call("XREADGROUP GROUP g c STREAMS s >")).isEqualTo("nil");
         return later.keyspace.budget().changedBytes();

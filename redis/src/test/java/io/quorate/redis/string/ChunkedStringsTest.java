@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.RedisEnvironment;
@@ -47,7 +47,7 @@ class ChunkedStringsTest {
 
     private Value stored(String key) {
         return partition
-                .unexpired(Databases.stored(1, Bytes.utf8(key)))
+                .unexpired(new Database(1).stored(Bytes.utf8(key)))
                 .orElseThrow()
                 .value();
     }

@@ -12,6 +12,7 @@ import io.quorate.api.Revision;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.Reply;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,7 +127,7 @@ class TransferCommandsTest {
     void aStagingKeyIsInThePartitionOfItsKey() {
         Partitioning partitioning = new Partitioning(64);
         for (String name : List.of("a", "{tag}a", "a{", "{}", "x".repeat(Limits.MAX_KEY_BYTES - 3) + "{t}")) {
-            Bytes staging = StagingKeys.of(Bytes.utf8(name), -1, 1, partitioning);
+            Bytes staging = InternalRecord.upload(Bytes.utf8(name), -1, 1, partitioning);
 
             assertThat(partitioning.of(staging)).isEqualTo(partitioning.of(Bytes.utf8(name)));
             assertThat(staging.length()).isLessThanOrEqualTo(Limits.MAX_KEY_BYTES);
@@ -166,6 +166,6 @@ class TransferCommandsTest {
         return new Interpreter(redis.keyspace)
                 .run(
                         atomicCommand,
-                        new CommandEngine.Scope("", redis.permissions, Map.of(), _ -> true, OptionalInt.empty()));
+                        new CommandEngine.Scope("", redis.permissions, Map.of(), _ -> true, Optional.empty()));
     }
 }

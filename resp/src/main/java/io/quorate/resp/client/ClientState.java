@@ -5,6 +5,8 @@ import io.quorate.api.Problem;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.platform.heap.ClientMemory;
@@ -67,7 +69,8 @@ public final class ClientState {
     public boolean syncsFunctionsOnly;
 
     private long activeNanos;
-    private int database;
+    /** The number of the selected database. A connection can be older than the cluster's {@link Numbering}. */
+    private int selected;
 
     private boolean invalidDatabase;
     private Caller caller;
@@ -199,7 +202,15 @@ public final class ClientState {
 
     /** Scans the database that the client has selected now, within these slots. */
     public DatabaseScans scans(Optional<BitSet> slots) {
-        return new DatabaseScans(gateway, database(), permissions(), slots);
+        return new DatabaseScans(gateway, database(), slots);
+    }
+
+    /** Rejects a name that the selected database cannot hold. */
+    public void checkName(Bytes name) throws CommandException {
+        if (!database().canHold(name)) {
+            throw CommandException.limit(
+                    Errors.invalidKey(name, database(), gateway.service().numbering()));
+        }
     }
 
     /** Whether the last SELECT failed. */
@@ -207,14 +218,17 @@ public final class ClientState {
         return invalidDatabase;
     }
 
-    /** The selected database, by its stored number. */
-    public int database() {
-        return settings.swapped(database);
+    public Database database() {
+        return settings.numbering().database(selected);
     }
 
-    /** Takes the client's number, because a connection can be older than the mapping. */
-    public void select(int selected) {
-        database = selected;
+    /** The number of the selected database. */
+    public int selected() {
+        return selected;
+    }
+
+    public void select(int number) {
+        selected = number;
         invalidDatabase = false;
     }
 
@@ -299,12 +313,12 @@ public final class ClientState {
     }
 
     public void begin() {
-        transaction = new Transaction(database);
+        transaction = new Transaction(selected);
     }
 
     /** Ends the transaction, returns to the database of its MULTI, and clears and returns its watched keys. */
     public WatchedKeys end() {
-        database = transaction == null ? database : transaction.database;
+        selected = transaction == null ? selected : transaction.database;
         transaction = null;
         WatchedKeys ended = watched;
         watched = new WatchedKeys();
@@ -335,7 +349,7 @@ public final class ClientState {
                 + name.asUtf8().orElseThrow() + " age="
                 + ageSeconds() + " idle=" + TimeUnit.NANOSECONDS.toSeconds(registry.nanos() - activeNanos) + " flags="
                 + flags()
-                + " db=" + database + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
+                + " db=" + selected + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
                 + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)
                 + " multi=" + queued + " watch="
                 + watched.revisions().size() + " qbuf=" + subscriber.output.unparsedBytes() + " qbuf-free=0 argv-mem="

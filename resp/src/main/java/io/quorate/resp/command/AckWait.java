@@ -6,7 +6,6 @@ import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.redis.Databases;
 import io.quorate.resp.client.ClientState;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.WriteTracker;
@@ -78,9 +77,9 @@ final class AckWait {
 
     private IntStream partitionsOfDatabase() {
         Partitioning partitioning = gateway.partitioning().orElseThrow();
-        return client.database() == 0
+        return client.database().isSharded()
                 ? IntStream.range(0, partitioning.partitions())
-                : IntStream.of(partitioning.of(Databases.prefix(client.database())));
+                : IntStream.of(client.database().partition(partitioning));
     }
 
     private void repeat() {

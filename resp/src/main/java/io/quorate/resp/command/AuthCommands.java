@@ -10,7 +10,6 @@ import io.quorate.core.port.AccessService;
 import io.quorate.core.port.AccessService.AuthResult;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
@@ -176,10 +175,11 @@ final class AuthCommands {
             return Reply.OK;
         }
         Bytes name = spec.keys(command).stream()
-                .filter(key -> !user.permissions().canRead(Databases.stored(client.database(), key)))
+                .filter(key -> !user.permissions().canRead(client.database().stored(key)))
                 .findFirst()
                 .or(() -> spec.keys(command).stream()
-                        .filter(key -> !user.permissions().canWrite(Databases.stored(client.database(), key)))
+                        .filter(key ->
+                                !user.permissions().canWrite(client.database().stored(key)))
                         .findFirst())
                 .orElse(command.at(1));
         return Reply.bulk(denial + "access the '" + Errors.abbreviate(name) + (spec.hasKeys() ? "' key" : "' channel"));

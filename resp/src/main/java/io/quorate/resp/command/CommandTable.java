@@ -1,6 +1,7 @@
 package io.quorate.resp.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.LeaderCommand;
@@ -62,7 +63,7 @@ public final class CommandTable {
         if (spec.name().equals("MOVE") || spec.name().equals("COPY")) {
             // They can name another database, so their keys do not tell all their partitions.
             return (arguments, client) -> new Prepared.Keyed(
-                    spec, CopyCommands.renumbered(arguments, client.settings()::swapped), Optional.empty());
+                    spec, CopyCommands.withCodes(arguments, client.settings().numbering()), Optional.empty());
         }
         if (spec.name().equals("MEMORY")) {
             return (arguments, client) -> ServerCommands.memoryReport(arguments, client)
@@ -73,7 +74,7 @@ public final class CommandTable {
         }
         return (arguments, client) -> {
             var context = new Keyspace.Context(
-                    0,
+                    Database.SHARDED,
                     InjectedFaults.wallMillis(),
                     client.settings().maxValueBytes(),
                     KeyspaceEvents.NONE,

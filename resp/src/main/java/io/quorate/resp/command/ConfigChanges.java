@@ -162,7 +162,7 @@ final class ConfigChanges {
         boolean isCurrent = value.equals(current.get(name));
         client.gateway().requirePartitioning();
         String obstacle = "";
-        if (client.database() == 0) {
+        if (client.database().isSharded()) {
             obstacle = "the selected database is sharded, so it cannot have a limit; select another";
         } else if (client.settings().config().get().hasOwnLimit(client.database())) {
             obstacle = "the selected database has a limit of its own; use 'quorate database limit'";

@@ -5,9 +5,9 @@ import static io.quorate.redis.command.CommandFamily.CONNECTION;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.KeylessCommands;
@@ -43,7 +43,7 @@ final class ConnectionCommands {
     /** Records a failed SELECT, because a client that ignored the error would go on to modify the wrong database. */
     private static Prepared select(Arguments arguments, ClientState client) throws CommandException {
         long database = arguments.integer(1);
-        if (database == client.settings().swapped(client.database())) {
+        if (database == client.selected()) {
             client.select((int) database);
             return Prepared.ofReply(Reply.OK);
         }
@@ -60,7 +60,7 @@ final class ConnectionCommands {
         return isQueued
                 ? new Prepared.Keyed(
                         LeaderCommands.find(arguments).orElseThrow(),
-                        CopyCommands.renumbered(arguments, client.settings()::swapped),
+                        CopyCommands.withCodes(arguments, client.settings().numbering()),
                         Optional.empty())
                 : Prepared.ofReply(Reply.OK);
     }
@@ -72,7 +72,7 @@ final class ConnectionCommands {
         if (client.transaction().isPresent() && client.gateway().service().level() < FeatureLevel.V0_7) {
             return Optional.of("ERR a transaction cannot change the database until every node runs release 0.7.0");
         }
-        return Optional.of(Errors.NO_SUCH_DATABASE).filter(_ -> database < 0 || database >= Databases.COUNT);
+        return Optional.of(Errors.NO_SUCH_DATABASE).filter(_ -> !Numbering.isValid(database));
     }
 
     private static Prepared hello(Arguments arguments, ClientState client) throws CommandException {

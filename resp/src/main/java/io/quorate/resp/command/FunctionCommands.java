@@ -1,12 +1,13 @@
 package io.quorate.resp.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.ScriptEngine.Program;
 import io.quorate.redis.ScriptCalls;
@@ -103,7 +104,9 @@ final class FunctionCommands {
         };
         Subcommands.requireArity(arguments, hasArity);
         if (List.of("LOAD", "RESTORE", "DELETE", "FLUSH").contains(subcommand)) {
-            client.requireKeys(client.permissions().canWrite(ReservedKeys.FUNCTIONS), "FUNCTION " + subcommand);
+            client.requireKeys(
+                    client.permissions().canWrite(InternalRecord.FUNCTIONS.in(Database.SHARDED)),
+                    "FUNCTION " + subcommand);
         }
         return switch (subcommand) {
             case "LOAD" -> load(arguments, client);
@@ -123,7 +126,8 @@ final class FunctionCommands {
             }
             case "LIST" -> list(arguments, client);
             case "DUMP" -> {
-                client.requireKeys(client.permissions().canRead(ReservedKeys.FUNCTIONS), "FUNCTION DUMP");
+                client.requireKeys(
+                        client.permissions().canRead(InternalRecord.FUNCTIONS.in(Database.SHARDED)), "FUNCTION DUMP");
                 yield withLibraries(client, libraries -> Prepared.ofReply(new Reply.Bulk(libraries.dump())));
             }
             case "STATS" -> statistics(client);
@@ -229,7 +233,9 @@ final class FunctionCommands {
             options.put(option, arguments.keyword(index));
         }
         boolean withCode = options.containsKey("WITHCODE");
-        client.requireKeys(!withCode || client.permissions().canRead(ReservedKeys.FUNCTIONS), "FUNCTION LIST");
+        client.requireKeys(
+                !withCode || client.permissions().canRead(InternalRecord.FUNCTIONS.in(Database.SHARDED)),
+                "FUNCTION LIST");
         Glob pattern = new Glob(Bytes.utf8(options.getOrDefault("LIBRARYNAME", "*")));
         return withLibraries(
                 client,

@@ -1,13 +1,13 @@
 package io.quorate.resp.command;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
@@ -40,7 +40,6 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** INFO: worker and cluster statistics, using Redis's section and field names. */
 final class InfoCommand {
@@ -159,10 +158,9 @@ final class InfoCommand {
         GatewayClient gateway = client.gateway();
         KeyCount.Turn turn = (scan, callback) -> registry.listings.run(client.id(), scan, callback);
         Permissions permissions = client.permissions();
-        if (!permissions.canRead(Bytes.EMPTY)) {
-            List<Integer> readable = IntStream.range(1, Databases.COUNT)
-                    .filter(database -> permissions.canRead(Databases.prefix(database)))
-                    .boxed()
+        if (!permissions.canRead(KeyPrefix.ALL)) {
+            List<Database> readable = Database.ALL.stream()
+                    .filter(database -> permissions.canRead(database.prefix()))
                     .toList();
             if (!wanted.contains(KEYSPACE)
                     || readable.isEmpty()
@@ -172,7 +170,7 @@ final class InfoCommand {
                 KeyCount.countEach(gateway, readable, turn, onCounted);
             }
         } else if (wanted.contains(KEYSPACE)) {
-            KeyCount.countEach(gateway, List.of(0), turn, onCounted);
+            KeyCount.countEach(gateway, Database.ALL, turn, onCounted);
         } else if (isWanted(KEYSPACE)) {
             registry.keyCount(client.settings().mode()).recent(gateway, onCounted);
         } else {
@@ -229,7 +227,7 @@ final class InfoCommand {
                         status.worker(),
                         client.gateway().map().partitions(),
                         client.gateway().map().partitioner(),
-                        client.settings().swapped(0),
+                        client.settings().numbering().sharded(),
                         client.settings().config().get().profile() ? 1 : 0,
                         System.getProperty("os.name"),
                         System.getProperty("sun.arch.data.model"),
@@ -377,9 +375,10 @@ final class InfoCommand {
                 "Keyspace",
                 () -> counts.get().stream()
                         .filter(count -> count.keys() > 0)
-                        .sorted(Comparator.comparingInt(count -> settings.swapped(count.database())))
-                        .map(count -> "db" + settings.swapped(count.database()) + ":keys=" + count.keys() + ",expires="
-                                + count.expiring() + (count.expiring() == 0 ? ",avg_ttl=0\n" : "\n"))
+                        .sorted(Comparator.comparingInt(
+                                count -> settings.numbering().number(count.database())))
+                        .map(count -> "db" + settings.numbering().number(count.database()) + ":keys=" + count.keys()
+                                + ",expires=" + count.expiring() + (count.expiring() == 0 ? ",avg_ttl=0\n" : "\n"))
                         .collect(Collectors.joining()));
         return reply();
     }

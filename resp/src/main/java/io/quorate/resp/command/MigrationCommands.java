@@ -1,10 +1,11 @@
 package io.quorate.resp.command;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.core.activity.MigrationState;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
@@ -60,7 +61,7 @@ final class MigrationCommands {
                 words.add(at == 2 ? arguments.at(at) : storedKey(arguments, at, client, spec.mayWrite()));
             }
             List<String> modes = List.of("ON", "OFF", CopyCommandsV1.NO_WAIT);
-            if (spec.mayWrite() && (!modes.contains(arguments.keyword(2)) || arguments.count() > 2 + Databases.COUNT)) {
+            if (spec.mayWrite() && (!modes.contains(arguments.keyword(2)) || arguments.count() > 2 + Database.COUNT)) {
                 throw Errors.syntax();
             }
             return new Prepared.Keyed(spec, new Arguments(words), Optional.empty());
@@ -69,9 +70,11 @@ final class MigrationCommands {
 
     private static Bytes storedKey(Arguments arguments, int at, ClientState client, boolean writes)
             throws CommandException {
-        Bytes key = Databases.stored(client.database(), arguments.at(at));
-        Databases.checkKey(key, 0);
-        require(arguments, client, Databases.of(key), writes);
+        Bytes key = client.database().storedPrefix(arguments.at(at));
+        if (key.isEmpty() || key.length() > Limits.MAX_KEY_BYTES) {
+            throw Errors.syntax();
+        }
+        require(arguments, client, Database.of(key), writes);
         return key;
     }
 
@@ -91,9 +94,9 @@ final class MigrationCommands {
     }
 
     /** Each command needs the permission for a whole database. */
-    private static void require(Arguments arguments, ClientState client, int database, boolean writes)
+    private static void require(Arguments arguments, ClientState client, Database database, boolean writes)
             throws CommandException {
-        Bytes prefix = Databases.prefix(database);
+        Bytes prefix = database.prefix();
         client.gateway().requirePartitioning();
         if (!(writes
                 ? client.permissions().canWrite(prefix)

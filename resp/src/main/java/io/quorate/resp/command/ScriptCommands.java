@@ -4,6 +4,7 @@ import static io.quorate.redis.command.CommandFamily.SCRIPT;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -21,7 +22,6 @@ import io.quorate.resp.peers.SharedScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 
 /** EVAL, EVALSHA and SCRIPT. The gateway compiles a script and sends its SHA-1 to the leader. */
@@ -109,14 +109,14 @@ final class ScriptCommands {
         List<Bytes> args = new ArrayList<>(arguments.argv());
         args.set(0, Bytes.utf8(spec.name()));
         args.set(1, program.sha1());
-        OptionalInt firstDatabase = client.settings().mode().isStandalone()
+        Optional<Numbering> numbering = client.settings().mode().isStandalone()
                         && client.gateway().service().level() >= FeatureLevel.V0_7
-                ? OptionalInt.of(client.settings().swapped(0))
-                : OptionalInt.empty();
+                ? Optional.of(client.settings().numbering())
+                : Optional.empty();
         return new Prepared.Keyed(
                 spec,
                 new Arguments(args),
-                Optional.of(new RedisBatch.Script(program.sha1(), Optional.of(program.source()), firstDatabase)));
+                Optional.of(new RedisBatch.Script(program.sha1(), Optional.of(program.source()), numbering)));
     }
 
     private static Bytes sha1(Bytes given) {

@@ -5,7 +5,6 @@ import static io.quorate.redis.command.CommandFamily.SERVER;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
@@ -131,7 +130,7 @@ final class SlowLogCommands {
     private static Reply reply(SlowLog.Entry entry, Permissions reader) {
         List<Reply> args = new ArrayList<>(List.of(Reply.bulk(entry.command())));
         entry.key()
-                .filter(key -> reader.canRead(Databases.stored(entry.database(), key)))
+                .filter(key -> reader.canRead(entry.database().stored(key)))
                 .ifPresent(key -> args.add(new Reply.Bulk(key)));
         int omitted = entry.arguments() + 1 - args.size();
         if (omitted > 0) {

@@ -7,7 +7,6 @@ import io.quorate.core.cluster.Masters;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.cluster.ProcessId;
-import io.quorate.core.redis.Databases;
 import io.quorate.resp.peers.PeerQueries;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -169,7 +168,7 @@ public final class Discovery {
         Topology topology = topology(ServerMode.STANDALONE);
         return Optional.ofNullable(settings.masters().get(name))
                 .filter(_ -> map.partitions() > 0)
-                .map(database -> Databases.stored(settings.swapped(ServerMode.STANDALONE, database), Bytes.utf8(name)))
+                .map(number -> settings.numbering().get().database(number).stored(Bytes.utf8(name)))
                 .flatMap(key -> topology.owner(map.partitioning().of(key)));
     }
 

@@ -105,7 +105,7 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
     /** A leader that has no memory for a large call would refuse the others too. */
     private boolean mayJoin(Call call) {
         Call.Mode mode = first().mode;
-        return call.mode.database() == mode.database()
+        return call.mode.database().equals(mode.database())
                 && call.mode.caller().equals(mode.caller())
                 && call.atomicCommand().bytes() <= PART_BYTES;
     }

@@ -2,6 +2,7 @@ package io.quorate.resp.execution;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.DeclaredKeys;
 import io.quorate.core.redis.RedisBatch;
@@ -39,7 +40,7 @@ public final class Call {
      * @param isCancelled asked when it is sent, because that can depend on the replies to earlier calls
      */
     public record Mode(
-            int database,
+            Database database,
             Caller caller,
             Kind kind,
             List<RedisBatch.Script> scripts,
@@ -48,7 +49,8 @@ public final class Call {
 
     public static final BooleanSupplier NEVER_CANCELLED = () -> false;
 
-    private static final Mode UNUSED = new Mode(0, Caller.ANONYMOUS, Kind.READ, List.of(), false, NEVER_CANCELLED);
+    private static final Mode UNUSED =
+            new Mode(Database.SHARDED, Caller.ANONYMOUS, Kind.READ, List.of(), false, NEVER_CANCELLED);
 
     int partition;
     Mode mode = UNUSED;

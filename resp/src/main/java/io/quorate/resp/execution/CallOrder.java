@@ -37,7 +37,7 @@ final class CallOrder {
     void add(Call call) {
         call.number = ++added;
         hasScripts |= !call.mode.scripts().isEmpty();
-        if (!calls.isEmpty() && calls.getLast().mode.database() != call.mode.database()) {
+        if (!calls.isEmpty() && !calls.getLast().mode.database().equals(call.mode.database())) {
             switches.addLast(call.number);
         }
         calls.addLast(call);

@@ -1,6 +1,7 @@
 package io.quorate.resp.execution;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.delivery.DeliveryTracker;
@@ -134,11 +135,11 @@ public final class Deliveries {
     }
 
     /** Whether the command is a pop from a database with redelivery. */
-    public boolean covers(int database, String commandName) {
+    public boolean covers(Database database, String commandName) {
         return redelivery.tracker(database) != null && DeliveryTracker.isPop(commandName);
     }
 
-    public Delivery begin(int database, boolean blocks) {
+    public Delivery begin(Database database, boolean blocks) {
         Delivery delivery = new Delivery(Objects.requireNonNull(redelivery.tracker(database)), blocks);
         open.add(delivery);
         return delivery;

@@ -7,6 +7,7 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -60,7 +61,7 @@ public final class GatewayClient {
     private final Consumer<RuntimeException> onFailure;
     private final WriteTracker writes = new WriteTracker();
     private @Nullable Partitioning partitioning;
-    private RedisBatchMerger.Kind lastKind = new RedisBatchMerger.Kind(0, false, Caller.ANONYMOUS);
+    private RedisBatchMerger.Kind lastKind = new RedisBatchMerger.Kind(Database.SHARDED, false, Caller.ANONYMOUS);
     private Caller lastCaller = Caller.ANONYMOUS;
 
     /** @param onFailure receives unexpected exceptions from callbacks */
@@ -119,7 +120,7 @@ public final class GatewayClient {
     /** Clients at different addresses share a batch, unless the audit log has to tell them apart. */
     RedisBatchMerger.Kind kind(Call.Mode mode, boolean mayWrite) {
         if (lastKind.writes() != mayWrite
-                || lastKind.database() != mode.database()
+                || !lastKind.database().equals(mode.database())
                 || !lastCaller.equals(mode.caller())) {
             lastCaller = mode.caller();
             lastKind = new RedisBatchMerger.Kind(

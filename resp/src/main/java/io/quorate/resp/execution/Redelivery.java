@@ -2,8 +2,9 @@ package io.quorate.resp.execution;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.WorkerService;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.redis.delivery.DeliveryCommands;
@@ -35,12 +36,16 @@ public final class Redelivery {
 
     private final WorkerService service;
     private final RedisSettings settings;
-    private final Map<Integer, DeliveryTracker> trackers = new TreeMap<>();
+    private final Map<Database, DeliveryTracker> trackers = new TreeMap<>();
 
     private final LongSupplier nanos;
     private final LongAdder redelivered = new LongAdder();
     private final LongAdder undelivered = new LongAdder();
     private long polledMillis;
+
+    /** That with which the databases of REDELIVER have got their trackers. */
+    private @Nullable Numbering numbering;
+
     private Optional<Stall> lastPause = Optional.empty();
     private Runnable whenActive = () -> {};
 
@@ -49,7 +54,6 @@ public final class Redelivery {
         this.polledMillis = nowMillis();
         this.service = service;
         this.settings = settings;
-        settings.redeliver().forEach(database -> trackers.put(database, newTracker()));
     }
 
     /** Sets what starts the calls of {@link #poll}, which may pause while it is not {@linkplain #isActive active}. */
@@ -58,13 +62,20 @@ public final class Redelivery {
     }
 
     public boolean isActive() {
-        return !trackers.isEmpty();
+        return !trackers.isEmpty() || !settings.redeliver().isEmpty();
+    }
+
+    /** Whether REDELIVER names the database. In release 0.6.0, it had the codes. */
+    private boolean isNamed(Database database) {
+        return !database.isSharded()
+                && (settings.redeliver().contains(database.code())
+                        || settings.redeliver().contains(settings.numbering().number(database)));
     }
 
     /** Notes a command in the database. Returns null if pops from it are final. */
-    @Nullable DeliveryTracker tracker(int database) {
-        if (database == 0 || !settings.config().get().redeliver()) {
-            return isOn() && settings.redeliver().contains(database) ? trackers.get(database) : null;
+    @Nullable DeliveryTracker tracker(Database database) {
+        if (database.isSharded() || !settings.config().get().redeliver()) {
+            return isOn() && isNamed(database) ? trackers.computeIfAbsent(database, _ -> newTracker()) : null;
         }
         boolean wasActive = isActive();
         DeliveryTracker tracker = trackers.computeIfAbsent(database, _ -> newTracker());
@@ -81,7 +92,7 @@ public final class Redelivery {
     }
 
     private boolean isOn() {
-        return !trackers.isEmpty() && service.map().partitions() > 0;
+        return isActive() && service.map().partitions() > 0 && service.knowsRedisConfig();
     }
 
     /** Returns the latest period in which this worker was paused. It may last until now. */
@@ -99,6 +110,10 @@ public final class Redelivery {
         polledMillis = now;
         resets.poll(now);
         if (isOn()) {
+            if (!settings.redeliver().isEmpty() && !settings.numbering().equals(numbering)) {
+                numbering = settings.numbering();
+                Database.UNSHARDED.stream().filter(this::isNamed).forEach(this::tracker);
+            }
             trackers.forEach((database, tracker) -> {
                 for (var next = tracker.next(now); next.isPresent(); next = tracker.next(now)) {
                     send(database, tracker, next.get());
@@ -107,10 +122,10 @@ public final class Redelivery {
         }
     }
 
-    private void send(int database, DeliveryTracker tracker, DeliveryTracker.Request request) {
+    private void send(Database database, DeliveryTracker tracker, DeliveryTracker.Request request) {
         Partitioning partitioning = service.map().partitioning();
         var batch = new RedisBatch(
-                partitioning.of(Databases.prefix(database)),
+                database.partition(partitioning),
                 partitioning.partitions(),
                 database,
                 settings.maxValueBytes(),
@@ -120,14 +135,14 @@ public final class Redelivery {
             long before = tracker.redelivered();
             reportUndelivered(database, tracker.ended(request, outcome, nowMillis()));
             redelivered.add(tracker.redelivered() - before);
-            if (tracker.isIdle() && !settings.redeliver().contains(database)) {
+            if (tracker.isIdle() && !isNamed(database)) {
                 trackers.remove(database, tracker);
             }
             poll();
         });
     }
 
-    private void reportUndelivered(int database, List<Bytes> keys) {
+    private void reportUndelivered(Database database, List<Bytes> keys) {
         undelivered.add(keys.size());
         keys.stream()
                 .distinct()
@@ -136,7 +151,7 @@ public final class Redelivery {
                                 + " database {}. Check why the consumers' connections fail, then requeue or delete them.",
                         DeliveryCommands.MAX_RETURNS,
                         Errors.abbreviate(key),
-                        settings.swapped(database)));
+                        settings.numbering().number(database)));
     }
 
     /** Whether a confirmation has not been committed yet. */

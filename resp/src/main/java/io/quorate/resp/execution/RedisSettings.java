@@ -2,10 +2,10 @@ package io.quorate.resp.execution;
 
 import io.netty.channel.ChannelPipeline;
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import io.quorate.platform.heap.ClientMemory;
 import io.quorate.resp.discovery.Discovery;
-import io.quorate.resp.discovery.DiscoverySettings;
 import io.quorate.resp.discovery.ServerMode;
 import java.util.BitSet;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * @param strictMultikey whether commands that span partitions are rejected
  * @param config the cluster's settings, with the worker's overrides
  * @param keepAliveSeconds the idle time after which a connection is probed
- * @param redeliver the databases whose pops stay pending until their delivery is evident
+ * @param redeliver the numbers of the databases whose pops stay pending until their delivery is evident
  * @param connectionHook called for each new connection before anything is read from it
  * @param user returns the user in a connection's client certificate
  * @param shared the scripts and subscriptions
@@ -72,9 +72,9 @@ public record RedisSettings(
                 server);
     }
 
-    /** See {@link DiscoverySettings#swapped}. */
-    public int swapped(int database) {
-        return discovery.settings().swapped(mode, database);
+    /** The cluster port has only the sharded database, which its protocol calls 0. */
+    public Numbering numbering() {
+        return mode.isStandalone() ? discovery.settings().numbering().get() : Numbering.DEFAULT;
     }
 
     /** Returns the slots to which commands on the whole keyspace are limited, if they are. */

@@ -3,13 +3,14 @@ package io.quorate.resp.function;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.resp.execution.GatewayClient;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reads and changes the cluster's libraries, which are the value of one key. A worker uses its copy under a lease. A change
+ * Reads and changes the cluster's libraries, which are one internal record. A worker uses its copy under a lease. A change
  * is acknowledged once all other workers have given up their leases, or those have expired. Confined to the event loop.
  */
 public final class FunctionStore {
@@ -98,8 +99,7 @@ public final class FunctionStore {
                             ? Libraries.NONE.with(FunctionDump.decode(dump), false, engine)
                             : Libraries.NONE);
         } catch (CommandException overwritten) {
-            throw new CommandException("ERR the key " + ReservedKeys.FUNCTIONS
-                    + " holds no valid libraries: delete it with 'quorate del'");
+            throw new CommandException("ERR the stored libraries are invalid: replace them with PUT /functions");
         }
     }
 
@@ -156,7 +156,7 @@ public final class FunctionStore {
             GatewayClient gateway, Bytes revision, Optional<Bytes> replacement, Consumer<Reply> callback) {
         Partitioning partitioning = gateway.partitioning().orElseThrow();
         var request = RedisBatch.of(
-                partitioning.of(ReservedKeys.FUNCTIONS),
+                partitioning.of(InternalRecord.FUNCTIONS.in(Database.SHARDED)),
                 partitioning.partitions(),
                 replacement.isPresent(),
                 List.of(InternalCommands.swapFunctions(revision, replacement)));

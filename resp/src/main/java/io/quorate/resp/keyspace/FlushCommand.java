@@ -5,9 +5,9 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
@@ -21,7 +21,6 @@ import io.quorate.resp.execution.Snapshots;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -29,7 +28,7 @@ import java.util.stream.IntStream;
 /**
  * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time. FLUSHALL removes
  * all keys. For FLUSHDB, each leader decides which keys belong to the database. On the cluster port, both clear
- * database 0 in the partitions that the worker owns.
+ * the sharded database in the partitions that the worker owns.
  *
  * <p>After the first failure no further partition is started, and completed deletions are not rolled back.
  */
@@ -44,7 +43,7 @@ public final class FlushCommand {
     private final int partitions;
 
     /** Empty for all databases. */
-    private final OptionalInt database;
+    private final Optional<Database> database;
 
     private final Consumer<Reply> callback;
     private final BitSet started = new BitSet();
@@ -53,10 +52,11 @@ public final class FlushCommand {
     private Optional<Reply> failure = Optional.empty();
     private boolean ended;
 
-    private FlushCommand(ClientState client, OptionalInt database, Consumer<Reply> callback) {
+    private FlushCommand(ClientState client, Optional<Database> database, Consumer<Reply> callback) {
         this.gateway = client.gateway();
         this.partitioning = gateway.partitioning().orElseThrow();
-        this.partitions = database.orElse(0) > 0 ? 1 : gateway.map().partitions();
+        this.partitions =
+                database.orElse(Database.SHARDED).isSharded() ? gateway.map().partitions() : 1;
 
         this.database = database;
         this.callback = callback;
@@ -76,14 +76,14 @@ public final class FlushCommand {
             throw CommandException.limit(Errors.flushIsOff(arguments.keyword(0)));
         }
 
-        int selected = client.database();
+        Database selected = client.database();
         return new Prepared.Exclusive(callback -> {
             if (arguments.keyword(0).equals("FLUSHALL") && client.settings().mode() != ServerMode.CLUSTER) {
                 Consumer<Reply> flushed =
                         _ -> client.settings().server().snapshots().ifPresent(Snapshots::flushed);
-                new FlushCommand(client, OptionalInt.empty(), flushed.andThen(callback)).advance();
-            } else if (Databases.mayFlush(selected, client.permissions())) {
-                new FlushCommand(client, OptionalInt.of(selected), callback).advance();
+                new FlushCommand(client, Optional.empty(), flushed.andThen(callback)).advance();
+            } else if (client.permissions().canFlush(selected)) {
+                new FlushCommand(client, Optional.of(selected), callback).advance();
             } else {
                 callback.accept(Errors.of(client.deny("FLUSHDB")));
             }
@@ -97,7 +97,7 @@ public final class FlushCommand {
             if (database.isEmpty()) {
                 clear(key);
             } else {
-                clearDatabase(database.getAsInt(), key);
+                clearDatabase(database.get(), key);
             }
         }
         if (inFlight == 0 && !ended) {
@@ -110,7 +110,7 @@ public final class FlushCommand {
     private Bytes keyOfNext() {
         while (true) {
             lastCandidate++;
-            Bytes candidate = Databases.stored(database.orElse(0), Bytes.utf8(Long.toString(lastCandidate)));
+            Bytes candidate = database.orElse(Database.SHARDED).stored(Bytes.utf8(Long.toString(lastCandidate)));
             int partition = partitioning.of(candidate);
             if (!started.get(partition)) {
                 started.set(partition);
@@ -133,7 +133,7 @@ public final class FlushCommand {
         });
     }
 
-    private void clearDatabase(int selected, Bytes key) {
+    private void clearDatabase(Database selected, Bytes key) {
         RedisBatch request = new RedisBatch(
                 partitioning.of(key),
                 gateway.map().partitions(),

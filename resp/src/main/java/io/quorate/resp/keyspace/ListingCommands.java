@@ -8,6 +8,7 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.LeaderCommand;
@@ -54,7 +55,7 @@ public final class ListingCommands {
                 .findFirst()
                 .orElseThrow();
         return spec.withHandler((arguments, client) ->
-                client.database() > 0 && client.transaction().isPresent()
+                !client.database().isSharded() && client.transaction().isPresent()
                         ? new Prepared.Keyed(spec, arguments, Optional.empty())
                         : direct.of(arguments, client));
     }
@@ -93,8 +94,16 @@ public final class ListingCommands {
         });
     }
 
-    private static Prepared keys(Arguments arguments, ClientState client) {
-        return keys(client, client.scans(client.settings().slots()), new Glob(arguments.at(1)), Long.MAX_VALUE);
+    private static Prepared keys(Arguments arguments, ClientState client) throws CommandException {
+        Glob glob = new Glob(arguments.at(1));
+        checkSpelling(glob, client);
+        return keys(client, client.scans(client.settings().slots()), glob, Long.MAX_VALUE);
+    }
+
+    static void checkSpelling(Glob glob, ClientState client) throws CommandException {
+        if (client.database().isForeign(glob.prefix())) {
+            client.checkName(glob.prefix());
+        }
     }
 
     public static Prepared keys(ClientState client, DatabaseScans scans, Glob glob, long limit) {

@@ -86,6 +86,7 @@ public final class ScanCommand {
             throws CommandException {
         long cursor = ScanOptions.cursor(arguments.at(1));
         ScanOptions options = ScanOptions.of(arguments);
+        ListingCommands.checkSpelling(options.glob(), client);
         if (!scans.isPossible(options.glob().prefix())) {
             return Prepared.ofReply(reply(0, List.of()));
         }

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.PeerQuery;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -62,7 +62,7 @@ public final class SharedCursors {
     }
 
     /** @param previous the cursor that led here, so that iterations with different pages share no entry */
-    private record Entry(int database, long previous, Position position) {}
+    private record Entry(Database database, long previous, Position position) {}
 
     private final PeerQueries peers;
 
@@ -86,7 +86,7 @@ public final class SharedCursors {
         peers.serve(
                 PeerQuery.Kind.FETCH_CURSOR,
                 (_, words) -> find(
-                                Integer.parseInt(words.get(0).toString()),
+                                new Database(Integer.parseInt(words.get(0).toString())),
                                 Long.parseLong(words.get(1).toString()))
                         .<Reply>map(position -> new Reply.Bulk(position.encoded()))
                         .orElse(Reply.NULL));
@@ -98,20 +98,20 @@ public final class SharedCursors {
     }
 
     /** A cursor of another database is unknown, because its position would reveal something about that database's keys. */
-    public Optional<Position> find(int database, long cursor) {
+    public Optional<Position> find(Database database, long cursor) {
         return Optional.ofNullable(unused.getOrDefault(cursor, used.get(cursor)))
-                .filter(entry -> entry.database() == database)
+                .filter(entry -> entry.database().equals(database))
                 .map(Entry::position);
     }
 
     /** Like {@link #find}, but also asks the other workers. */
-    public void fetch(int database, long cursor, Consumer<Optional<Position>> callback) {
+    public void fetch(Database database, long cursor, Consumer<Optional<Position>> callback) {
         Optional<Position> known = find(database, cursor);
         if (known.isPresent()) {
             callback.accept(known);
             return;
         }
-        List<Bytes> words = List.of(Bytes.utf8(Integer.toString(database)), Bytes.utf8(Long.toString(cursor)));
+        List<Bytes> words = List.of(Bytes.utf8(Integer.toString(database.code())), Bytes.utf8(Long.toString(cursor)));
         peers.queryConnected(
                 new PeerQuery(PeerQuery.Kind.FETCH_CURSOR, words),
                 replies -> callback.accept(replies.values().stream()
@@ -121,7 +121,7 @@ public final class SharedCursors {
     }
 
     /** Records that a page was read at a cursor. Returns the cursor of the next page, or 0 if there is none. */
-    public long advance(int database, long previous, Optional<Position> next) {
+    public long advance(Database database, long previous, Optional<Position> next) {
         Optional<Position> position = next.or(() -> find(database, previous));
         if (position.isEmpty()) {
             return 0;
@@ -136,7 +136,7 @@ public final class SharedCursors {
     }
 
     /** Gives a cursor another position at this worker. */
-    public void move(int database, long cursor, Position position) {
+    public void move(Database database, long cursor, Position position) {
         store(cursor, new Entry(database, cursor, position));
     }
 
@@ -179,9 +179,9 @@ public final class SharedCursors {
         ClusterMap map = peers.map();
         PartitionRoute route = map.routes()
                 .get(
-                        entry.database() == 0 || map.partitions() == 0
+                        entry.database().isSharded() || map.partitions() == 0
                                 ? entry.position().partition()
-                                : map.partitioning().of(Databases.prefix(entry.database())));
+                                : entry.database().partition(map.partitioning()));
         return route == null
                 ? List.of()
                 : route.configuration().members().stream().map(Member::worker).toList();
@@ -202,7 +202,7 @@ public final class SharedCursors {
     private static Bytes encoded(long cursor, Entry entry) {
         Bytes position = entry.position().encoded();
         ByteBuffer buffer = ByteBuffer.allocate(HEAD_BYTES + position.length());
-        buffer.putLong(cursor).putLong(entry.previous()).putInt(entry.database());
+        buffer.putLong(cursor).putLong(entry.previous()).putInt(entry.database().code());
         position.putTo(buffer);
         return Bytes.wrap(buffer.array());
     }
@@ -215,6 +215,6 @@ public final class SharedCursors {
         long cursor = buffer.getLong();
         long previous = buffer.getLong();
         Position position = Position.decoded(encoded.slice(HEAD_BYTES, encoded.length()));
-        store(cursor, new Entry(buffer.getInt(), previous, position));
+        store(cursor, new Entry(new Database(buffer.getInt()), previous, position));
     }
 }

@@ -6,9 +6,10 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -157,9 +158,9 @@ public record AclUser(
                         "-acl|list -acl|users -client|kill -config|resetstat -config|rewrite -config|set -flushall -flushdb -script|flush -shutdown")
                 + unless(permissions.monitor(), "-client|list -commandlog -latency -slowlog")
                 + unless(permissions.monitor() && permissions.canRead(Bytes.EMPTY), "-monitor")
-                + unless(permissions.canRead(ReservedKeys.FUNCTIONS), "-function|dump")
+                + unless(permissions.canRead(InternalRecord.FUNCTIONS.in(Database.SHARDED)), "-function|dump")
                 + unless(
-                        permissions.canWrite(ReservedKeys.FUNCTIONS),
+                        permissions.canWrite(InternalRecord.FUNCTIONS.in(Database.SHARDED)),
                         "-function|delete -function|flush -function|load -function|restore");
     }
 

@@ -2,6 +2,8 @@ package io.quorate.resp.pubsub;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.log.Publication;
 import io.quorate.resp.discovery.Discovery;
 import io.quorate.resp.discovery.ServerMode;
@@ -13,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Shows notifications, subscribers and connections as the clients of one port expect them. The Redis port has its own
- * database numbers. A cluster client combines the replies of all masters, so exactly one master reports each item.
+ * Shows notifications, subscribers and connections as the clients of one port expect them. A logged notification has the
+ * code of its database in place of the number. A cluster client combines the replies of all masters, so exactly one master reports each item.
  */
 public record PortView(Discovery discovery, ServerMode mode) {
     private static final Bytes PREFIX = Bytes.utf8("__key");
@@ -50,17 +52,19 @@ public record PortView(Discovery discovery, ServerMode mode) {
     Optional<Publication> of(Publication publication) {
         Bytes channel = publication.channel();
         Matcher parts = CHANNEL.matcher(new String(channel.toArray(), StandardCharsets.ISO_8859_1));
-        if (!parts.lookingAt()) {
+        if (!parts.lookingAt() || !Numbering.isValid(Integer.parseInt(parts.group(2)))) {
             return Optional.of(publication);
         }
-        int database = Integer.parseInt(parts.group(2));
+        Database database = new Database(Integer.parseInt(parts.group(2)));
         if (mode == ServerMode.CLUSTER) {
             Bytes key = parts.group(1).equals("space")
                     ? channel.slice(parts.end(), channel.length())
                     : publication.message();
-            return Optional.of(publication).filter(_ -> database == 0 && discovery.hasSlot(Partitioning.slot(key)));
+            return Optional.of(publication)
+                    .filter(_ -> database.isSharded() && discovery.hasSlot(Partitioning.slot(key)));
         }
-        String renamed = parts.replaceFirst("__key$1@" + discovery.settings().swapped(mode, database) + "__:");
+        String renamed = parts.replaceFirst(
+                "__key$1@" + discovery.settings().numbering().get().number(database) + "__:");
         return Optional.of(new Publication(
                 Bytes.wrap(renamed.getBytes(StandardCharsets.ISO_8859_1)),
                 publication.message(),

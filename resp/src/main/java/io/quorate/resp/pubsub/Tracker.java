@@ -2,10 +2,10 @@ package io.quorate.resp.pubsub;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.Selectors;
@@ -97,7 +97,7 @@ public final class Tracker {
     }
 
     /** Adds the keys of a command to the next {@link Use}. A script counts as reading all that it declares. */
-    public void declare(CommandSpec<?> spec, Arguments arguments, int database) {
+    public void declare(CommandSpec<?> spec, Arguments arguments, Database database) {
         List<Bytes> keys = spec.keys(arguments);
         boolean isScript = spec.family() == CommandFamily.SCRIPT && spec.hasKeys();
         // With a second key, SORT stores its result instead of returning it.
@@ -106,8 +106,7 @@ public final class Tracker {
         if (reads ? isReversed != (mode == Mode.OPTIN) : !spec.mayWrite()) {
             return;
         }
-        keys.forEach(key ->
-                (reads ? read : written).add(Databases.stored(database, key).compact()));
+        keys.forEach(key -> (reads ? read : written).add(database.stored(key).compact()));
         if (isScript || (sorts && arguments.from(2).stream().anyMatch(Tracker::isPattern))) {
             readsUndeclared = true;
             if (sorts && mode != Mode.BCAST) {
@@ -185,14 +184,13 @@ public final class Tracker {
     }
 
     private boolean mayName(Bytes storedKey) {
-        return !clientKey(storedKey).isEmpty()
-                && !StagingKeys.isInternal(storedKey)
+        return Key.isKey(storedKey)
                 && target != null
                 && (target.permissions().canRead(storedKey) || Selectors.allowReading(target.permissions(), storedKey));
     }
 
     private static Bytes clientKey(Bytes storedKey) {
-        return Databases.clientKey(Databases.of(storedKey), storedKey);
+        return Database.of(storedKey).name(storedKey);
     }
 
     private void invalidateSorted() {

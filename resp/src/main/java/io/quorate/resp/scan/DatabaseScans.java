@@ -11,12 +11,13 @@ import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
-import io.quorate.core.access.Permissions;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.scan.AtomicPage;
+import io.quorate.core.scan.DatabaseFilter;
 import io.quorate.core.scan.MergedScan;
 import io.quorate.core.scan.PartitionScans;
 import io.quorate.resp.execution.GatewayClient;
@@ -24,7 +25,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,11 +33,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Scans the keys of one database as its clients see them: without the prefix of the database, and without markers. A
- * database other than 0 appears as a cluster with one partition.
- *
- * <p>Database 0 excludes the marked databases. A leader ends a page before every marker, so only a page that starts
- * under a database's prefix can have such keys. The marker is looked up before that page is read.
+ * Scans the keys of one database, by their names. An unsharded database appears as a cluster with one partition.
  */
 public final class DatabaseScans implements AtomicPage.Host {
     /** The steps of matching, a few milliseconds, after which the event loop does other work. */
@@ -46,10 +43,9 @@ public final class DatabaseScans implements AtomicPage.Host {
             List.of(), 0, Optional.empty(), new ReadOutcome.Served("", "", Consistency.LINEARIZABLE, Revision.NONE));
 
     private final GatewayClient gateway;
-    private final int database;
-    private final Permissions permissions;
+    private final Database database;
     private final Optional<BitSet> slots;
-    private final SortedSet<Integer> skipped = new TreeSet<>();
+    private final Set<Database> skipped = new TreeSet<>();
 
     /** Whether the current attempt of an {@link AtomicPage} runs without pausing transactions. */
     private boolean avoidsTransactions;
@@ -57,17 +53,16 @@ public final class DatabaseScans implements AtomicPage.Host {
     /** What the leader matches the keys of the current {@link #page} with; empty if it returns all. */
     private Bytes pattern = Bytes.EMPTY;
 
-    /** @param slots limits database 0 to the keys of these slots */
-    public DatabaseScans(GatewayClient gateway, int database, Permissions permissions, Optional<BitSet> slots) {
+    /** @param slots limits the sharded database to the keys of these slots */
+    public DatabaseScans(GatewayClient gateway, Database database, Optional<BitSet> slots) {
         this.slots = slots;
         this.gateway = gateway;
         this.database = database;
-        this.permissions = permissions;
     }
 
     /** Returns the first partition from this one on that can have keys of the slots. */
     public OptionalInt nextPartition(int from) {
-        return IntStream.range(from, database > 0 ? 1 : gateway.map().partitions())
+        return IntStream.range(from, database.isSharded() ? gateway.map().partitions() : 1)
                 .filter(partition -> share(partition) > 0)
                 .findFirst();
     }
@@ -85,30 +80,26 @@ public final class DatabaseScans implements AtomicPage.Host {
     }
 
     public Partitioning partitioning() {
-        return database > 0 ? new Partitioning(1) : gateway.map().partitioning();
+        return database.isSharded() ? gateway.map().partitioning() : new Partitioning(1);
     }
 
     /** Returns the partition of all keys with this prefix, if there is only one. */
     public OptionalInt partitionOf(Bytes prefix) {
-        return database > 0
-                ? OptionalInt.of(0)
-                : gateway.partitioning().orElseThrow().ofAll(prefix);
+        return database.isSharded() ? gateway.partitioning().orElseThrow().ofAll(prefix) : OptionalInt.of(0);
     }
 
     /** Whether a key can have this prefix. */
     public boolean isPossible(Bytes prefix) {
-        return Databases.prefix(database).length() + prefix.length() <= Limits.MAX_KEY_BYTES;
+        return database.canHold(prefix);
     }
 
-    /** Whether a page of database 0 ends at this key because another database begins or ends there. */
-    public boolean isBoundary(Bytes key) {
-        return database == 0
-                && IntStream.range(1, Databases.COUNT)
-                        .anyMatch(other -> key.equals(Databases.prefix(other)) || key.equals(Databases.end(other)));
+    /** Whether a page ends at this position because another database has been skipped. */
+    public boolean isBoundary(Bytes position) {
+        return skipped.stream().map(Database::end).anyMatch(position::equals);
     }
 
-    /** The marked databases that the scans have excluded so far. */
-    SortedSet<Integer> skipped() {
+    /** The other databases that the scans have met so far. */
+    Set<Database> skipped() {
         return skipped;
     }
 
@@ -134,10 +125,9 @@ public final class DatabaseScans implements AtomicPage.Host {
         Bytes prefix = glob.prefix();
         OptionalInt only = partitionOf(prefix);
         if (only.isPresent()) {
-            // The prefix of a database has no special characters. In database 0, the markers must stay visible.
-            pattern = database > 0 && isPossible(glob.pattern())
-                    ? Databases.stored(database, glob.pattern())
-                    : Bytes.EMPTY;
+            // The prefix of a database has no special characters.
+            Bytes stored = database.storedPrefix(glob.pattern());
+            pattern = stored.length() <= ClientRequest.Scan.MAX_PATTERN_BYTES ? stored : Bytes.EMPTY;
             int limit = ScanRequest.MAX_LIMIT;
             scan(
                     new ScanRequest(only.getAsInt(), prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS),
@@ -150,17 +140,18 @@ public final class DatabaseScans implements AtomicPage.Host {
                 .start(TimeUnit.MILLISECONDS.toNanos(gateway.settings().commandTimeoutMillis()));
     }
 
-    private static ScanOutcome outcome(MergedScan scan) {
+    private ScanOutcome outcome(MergedScan scan) {
         return scan.failure().isPresent()
                 ? scan.failure().get()
-                : new ScanOutcome.Page(scan.records(), scan.records().size(), scan.next(), NO_KEYS.served());
+                : named(new ScanOutcome.Page(scan.records(), scan.records().size(), scan.next(), NO_KEYS.served()));
     }
 
     @Override
     public void send(ClientRequest request, Consumer<ClientReply> callback) {
         if (request instanceof ClientRequest.Scan scan) {
             avoidsTransactions = scan.avoidsTransactions();
-            scan(scan.request(), outcome -> callback.accept(new ClientReply.Scanned(outcome)));
+            // A merge needs the order of the stored keys.
+            scanSlots(scan.request(), outcome -> callback.accept(new ClientReply.Scanned(outcome)));
         } else {
             gateway.send(request, callback);
         }
@@ -201,6 +192,11 @@ public final class DatabaseScans implements AtomicPage.Host {
 
     /** Reads a page, which may be empty although it is not the last. The request's prefix must be possible. */
     public void scan(ScanRequest request, Consumer<ScanOutcome> callback) {
+        scanSlots(
+                request, outcome -> callback.accept(outcome instanceof ScanOutcome.Page page ? named(page) : outcome));
+    }
+
+    private void scanSlots(ScanRequest request, Consumer<ScanOutcome> callback) {
         double share = share(request.partition());
         if (share == 1) {
             scanDatabase(request, callback);
@@ -222,70 +218,41 @@ public final class DatabaseScans implements AtomicPage.Host {
 
     private ScanOutcome inSlots(ScanOutcome.Page page) {
         List<KeyedRecord> records = page.records().stream()
-                .filter(each -> slots.orElseThrow().get(Partitioning.slot(each.key())))
+                .filter(each -> slots.orElseThrow().get(Partitioning.slot(database.name(each.key()))))
                 .toList();
         return new ScanOutcome.Page(records, records.size(), page.next(), page.served());
     }
 
     private void scanDatabase(ScanRequest request, Consumer<ScanOutcome> callback) {
-        if (database > 0) {
-            scanStored(
-                    stored(request),
-                    outcome ->
-                            callback.accept(outcome instanceof ScanOutcome.Page page ? withoutPrefix(page) : outcome));
-            return;
-        }
-        int other = Databases.of(request.start());
-        // A user who cannot read the marker has named these keys with their prefix, and has a grant for them.
-        if (other > 0 && permissions.canRead(Databases.prefix(other))) {
-            scanUnlessMarked(other, request, callback);
-        } else {
-            scanStored(request, callback);
-        }
-    }
-
-    private void scanUnlessMarked(int other, ScanRequest request, Consumer<ScanOutcome> callback) {
-        Bytes marker = Databases.prefix(other);
-        scanStored(new ScanRequest(request.partition(), marker, marker, 1, 1, ScanDetail.VALUES), outcome -> {
-            if (!(outcome instanceof ScanOutcome.Page page)) {
-                callback.accept(outcome);
-            } else if (page.records().stream()
-                    .anyMatch(first ->
-                            Databases.isMarker(first.key(), first.record().value()))) {
-                skipped.add(other);
-                Optional<Bytes> next =
-                        Optional.of(Databases.end(other)).filter(end -> end.startsWith(request.prefix()));
-                callback.accept(new ScanOutcome.Page(List.of(), 0, next, page.served()));
-            } else {
-                scanStored(request, callback);
-            }
-        });
-    }
-
-    private void scanStored(ScanRequest request, Consumer<ScanOutcome> callback) {
-        gateway.send(
-                new ClientRequest.Scan(request, avoidsTransactions, pattern),
-                reply -> callback.accept(((ClientReply.Scanned) reply).outcome()));
-    }
-
-    private ScanRequest stored(ScanRequest request) {
-        Bytes marker = Databases.prefix(database);
-        Bytes from = request.from().isEmpty() ? marker.successor() : Databases.stored(database, request.from());
-        return new ScanRequest(
-                gateway.partitioning().orElseThrow().of(marker),
-                Databases.stored(database, request.prefix()),
+        var filter = new DatabaseFilter(KeyPrefix.of(database, request.prefix()));
+        Bytes from = database.storedPrefix(request.from());
+        var stored = new ScanRequest(
+                database.isSharded()
+                        ? request.partition()
+                        : database.partition(gateway.partitioning().orElseThrow()),
+                filter.prefix().stored(),
                 // A cursor from another database can be too long.
                 from.slice(0, Math.min(from.length(), Limits.MAX_KEY_BYTES + 1)),
                 request.limit(),
                 request.maxBytes(),
                 request.detail());
+        gateway.send(new ClientRequest.Scan(stored, avoidsTransactions, pattern), reply -> {
+            ScanOutcome outcome = ((ClientReply.Scanned) reply).outcome();
+            if (outcome instanceof ScanOutcome.Page page) {
+                page.next()
+                        .map(Database::of)
+                        .filter(other -> !other.equals(database))
+                        .ifPresent(skipped::add);
+                outcome = filter.apply(page);
+            }
+            callback.accept(outcome);
+        });
     }
 
-    private ScanOutcome withoutPrefix(ScanOutcome.Page page) {
+    private ScanOutcome named(ScanOutcome.Page page) {
         List<KeyedRecord> records = page.records().stream()
-                .map(each -> new KeyedRecord(Databases.clientKey(database, each.key()), each.record()))
+                .map(each -> new KeyedRecord(database.name(each.key()), each.record()))
                 .toList();
-        return new ScanOutcome.Page(
-                records, page.count(), page.next().map(next -> Databases.clientKey(database, next)), page.served());
+        return new ScanOutcome.Page(records, page.count(), page.next().map(database::namePrefix), page.served());
     }
 }

@@ -4,10 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
-import io.quorate.core.access.Permissions;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.KeyCounts;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.scan.CountRequests;
 import io.quorate.core.scan.CountScan;
 import io.quorate.resp.discovery.ServerMode;
@@ -38,7 +37,7 @@ public final class KeyCount {
     private static final int IDLE_FACTOR = 10;
 
     /** @param expiring the number of keys with a TTL */
-    public record Count(int database, long keys, long expiring) {
+    public record Count(Database database, long keys, long expiring) {
         Count plus(Count other) {
             return new Count(database, keys + other.keys, expiring + other.expiring);
         }
@@ -82,14 +81,14 @@ public final class KeyCount {
     }
 
     /**
-     * Asks the leaders for the counts of databases, in their order. Database 0 is followed by all that have a marker.
+     * Asks the leaders for the counts of databases, in their order.
      *
-     * @param databases database 0 alone, or others
+     * @param databases ascending; only the sharded one is counted on the cluster port
      * @param scan runs instead if the counts cannot answer
      */
     public static void maintained(
             GatewayClient gateway,
-            List<Integer> databases,
+            List<Database> databases,
             boolean awaitsLocks,
             Consumer<List<Count>> onCounted,
             Consumer<ScanOutcome.NotServed> onFailure,
@@ -106,83 +105,78 @@ public final class KeyCount {
                         .ifPresentOrElse(
                                 onFailure,
                                 () -> replies.counts()
-                                        .flatMap(counts -> byDatabase(gateway, databases, counts))
+                                        .map(counts -> byDatabase(gateway, databases, counts))
                                         .ifPresentOrElse(onCounted, scan)));
     }
 
     /** Returns empty without a map, and if the port shows only some slots of a partition. */
     private static Optional<List<ClientRequest.Count>> requests(
-            GatewayClient gateway, List<Integer> databases, boolean awaitsLocks) {
+            GatewayClient gateway, List<Database> databases, boolean awaitsLocks) {
         if (gateway.partitioning().isEmpty()) {
             return Optional.empty();
         }
         Partitioning partitioning = gateway.partitioning().get();
-        if (databases.getFirst() > 0) {
+        if (!databases.getFirst().isSharded()) {
             return Optional.of(databases.stream()
-                    .map(each -> new ClientRequest.Count(partitioning.of(Databases.prefix(each)), each, awaitsLocks))
+                    .map(each -> new ClientRequest.Count(each.partition(partitioning), each, awaitsLocks))
                     .toList());
         }
-        var scans = new DatabaseScans(
-                gateway, 0, Permissions.ALL, gateway.settings().slots());
+        var scans =
+                new DatabaseScans(gateway, Database.SHARDED, gateway.settings().slots());
         int[] shown = IntStream.range(0, partitioning.partitions())
                 .filter(partition -> scans.share(partition) > 0)
                 .toArray();
         return IntStream.of(shown).anyMatch(partition -> scans.share(partition) < 1)
                 ? Optional.empty()
                 : Optional.of(IntStream.of(shown)
-                        .mapToObj(partition -> new ClientRequest.Count(partition, 0, awaitsLocks))
+                        .mapToObj(partition -> new ClientRequest.Count(partition, Database.SHARDED, awaitsLocks))
                         .toList());
     }
 
-    /** Returns empty if a requested database has keys but no marker, because one of them may have the marker's name. */
-    private static Optional<List<Count>> byDatabase(
-            GatewayClient gateway, List<Integer> databases, List<KeyCounts> counts) {
-        if (databases.getFirst() > 0 && counts.stream().anyMatch(each -> !each.isMarked() && each.keys() > 0)) {
-            return Optional.empty();
-        }
-        Map<Integer, Count> sums = new TreeMap<>();
-        databases.forEach(database -> sums.put(database, new Count(database, 0, 0)));
-        for (KeyCounts each : counts) {
-            if (sums.containsKey(each.owner())
-                    || (each.isMarked() && gateway.settings().mode() != ServerMode.CLUSTER)) {
-                sums.merge(each.owner(), new Count(each.owner(), each.keys(), each.expiring()), Count::plus);
-            }
-        }
-        return Optional.of(List.copyOf(sums.values()));
+    private static List<Count> byDatabase(GatewayClient gateway, List<Database> databases, List<KeyCounts> counts) {
+        Map<Database, Count> sums = new TreeMap<>();
+        shown(gateway, databases).forEach(database -> sums.put(database, new Count(database, 0, 0)));
+        counts.forEach(each -> sums.computeIfPresent(
+                each.database(), (database, sum) -> sum.plus(new Count(database, each.keys(), each.expiring()))));
+        return List.copyOf(sums.values());
     }
 
-    /**
-     * Counts databases for INFO without a time limit; returns empty on failure. Database 0 is followed by all databases
-     * that have a marker.
-     */
+    private static List<Database> shown(GatewayClient gateway, List<Database> databases) {
+        return gateway.settings().mode() == ServerMode.CLUSTER
+                ? databases.stream().filter(Database::isSharded).toList()
+                : databases;
+    }
+
+    /** Counts databases for INFO without a time limit; returns empty on failure. */
     public static void countEach(
-            GatewayClient gateway, List<Integer> databases, Turn turn, Consumer<Optional<List<Count>>> callback) {
+            GatewayClient gateway, List<Database> databases, Turn turn, Consumer<Optional<List<Count>>> callback) {
         maintained(
                 gateway,
                 databases,
                 false,
                 counts -> callback.accept(Optional.of(counts)),
                 _ -> callback.accept(Optional.empty()),
-                () -> turn.run(done -> scanEach(gateway, databases, new ArrayList<>(), done), callback));
+                () -> turn.run(
+                        done -> scanEach(gateway, shown(gateway, databases), new ArrayList<>(), done), callback));
     }
 
     /**
-     * Scans databases one after another.
+     * Scans databases one after another. The sharded one shows which others hold anything.
      *
      * @param counted the counts so far, to which the others are added
      */
     private static void scanEach(
             GatewayClient gateway,
-            List<Integer> databases,
+            List<Database> databases,
             List<Count> counted,
             Consumer<Optional<List<Count>>> callback) {
         if (databases.isEmpty()) {
             callback.accept(Optional.of(counted));
             return;
         }
-        int database = databases.getFirst();
-        DatabaseScans scans = new DatabaseScans(
-                gateway, database, Permissions.ALL, gateway.settings().slots());
+        Database database = databases.getFirst();
+        DatabaseScans scans =
+                new DatabaseScans(gateway, database, gateway.settings().slots());
         CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, ScanDetail.KEYS);
         scans.scan(scan, () -> {
             if (scan.failure().isPresent()) {
@@ -190,15 +184,16 @@ public final class KeyCount {
                 return;
             }
             counted.add(new Count(database, scan.count(), scan.expiring()));
-            List<Integer> others = database == 0 && gateway.settings().mode() != ServerMode.CLUSTER
-                    ? List.copyOf(scans.skipped())
-                    : databases.subList(1, databases.size());
+            List<Database> others = databases.stream()
+                    .skip(1)
+                    .filter(other -> !database.isSharded() || scans.skipped().contains(other))
+                    .toList();
             scanEach(gateway, others, counted, callback);
         });
     }
 
     /** Returns the size that counts toward a database's limit; empty if its leader has none within {@link #WAIT_NANOS}. */
-    public static void bytes(GatewayClient gateway, int database, Consumer<Optional<Long>> callback) {
+    public static void bytes(GatewayClient gateway, Database database, Consumer<Optional<Long>> callback) {
         var answer = new Once<>(callback);
         gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> answer.accept(Optional.empty()));
         requests(gateway, List.of(database), false)
@@ -207,7 +202,6 @@ public final class KeyCount {
                         gateway::send,
                         replies -> answer.accept(replies.counts()
                                 .map(counts -> counts.stream()
-                                        .filter(KeyCounts::isMarked)
                                         .mapToLong(KeyCounts::bytes)
                                         .sum()))));
     }
@@ -249,6 +243,6 @@ public final class KeyCount {
             tookNanos = counts.isPresent() ? endedNanos - startNanos : 0;
             done.accept(counts);
         });
-        countEach(gateway, List.of(0), timed, finish);
+        countEach(gateway, Database.ALL, timed, finish);
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.resp.stats;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.redis.command.CommandSpec;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,7 +27,7 @@ public final class SlowLog {
             long unixSeconds,
             long micros,
             String command,
-            int database,
+            Database database,
             Optional<Bytes> key,
             int arguments,
             String address,
@@ -45,7 +45,7 @@ public final class SlowLog {
 
     /** Logs the command if it was slow. Commands that wait on purpose are left out. */
     public void record(
-            String address, Bytes clientName, int database, CommandSpec<?> spec, Arguments arguments, long nanos) {
+            String address, Bytes clientName, Database database, CommandSpec<?> spec, Arguments arguments, long nanos) {
         long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
         if (micros < THRESHOLD_MICROS || spec.flags().contains(CommandSpec.BLOCKING)) {
             return;
@@ -57,7 +57,7 @@ public final class SlowLog {
                 spec.name(),
                 database,
                 spec.keys(arguments).stream()
-                        .filter(key -> Databases.fits(database, key))
+                        .filter(key -> database.canHold(key))
                         .findFirst(),
                 arguments.count() - 1,
                 address,

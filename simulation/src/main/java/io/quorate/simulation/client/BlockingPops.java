@@ -2,6 +2,7 @@ package io.quorate.simulation.client;
 
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
@@ -151,8 +152,8 @@ final class BlockingPops {
     void awaitEnd(BiConsumer<CollectionLog, SimulatedWorker> refill) {
         isEnding = true;
         awaitNone(waiter -> !waiter.log().elements(waiter.command().get(1)).isEmpty());
-        Map<Integer, Waiter> byDatabase = new TreeMap<>();
-        waiting.values().forEach(waiter -> byDatabase.put(waiter.log().database.number, waiter));
+        Map<Database, Waiter> byDatabase = new TreeMap<>();
+        waiting.values().forEach(waiter -> byDatabase.put(waiter.log().database.database, waiter));
         byDatabase.values().forEach(waiter -> refill.accept(waiter.log(), waiter.worker()));
         awaitNone(_ -> true);
     }

@@ -79,7 +79,7 @@ final class CollectionCalls extends FeatureClient {
         blocking.maintain(log, worker, faultFree);
         inFlight.removeIf(request -> !request.isOpen());
         if (faultFree || inFlight.size() < MAX_IN_FLIGHT) {
-            boolean isHttp = log.database.number == 0 && time.chance(HTTP_WRITES);
+            boolean isHttp = log.database.database.isSharded() && time.chance(HTTP_WRITES);
             send(log, isHttp ? List.of(workload.httpWrite()) : workload.pipeline(log), worker, faultFree);
         }
     }

@@ -3,9 +3,9 @@ package io.quorate.simulation.client;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
@@ -23,7 +23,7 @@ import java.util.function.Function;
  * @param token unique among all calls. A call stores or publishes it with every effect, which identifies it in the log
  * @param watched the revision that a transaction requires of its key
  */
-record RedisCall(Kind kind, int database, String key, String token, long ttlMillis, Revision watched) {
+record RedisCall(Kind kind, Database database, String key, String token, long ttlMillis, Revision watched) {
 
     static final String TOKEN_PREFIX = "call:";
 
@@ -62,7 +62,7 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
     }
 
     Bytes storedKey() {
-        return Databases.stored(database, Bytes.utf8(key));
+        return database.stored(Bytes.utf8(key));
     }
 
     AtomicCommand atomicCommand() {
@@ -119,7 +119,7 @@ record RedisCall(Kind kind, int database, String key, String token, long ttlMill
     }
 
     private Bytes related(String suffix) {
-        return Databases.stored(database, Bytes.utf8(key + ":" + suffix));
+        return database.stored(Bytes.utf8(key + ":" + suffix));
     }
 
     private static Result withoutEffect(Reply reply) {

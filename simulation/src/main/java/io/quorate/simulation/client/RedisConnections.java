@@ -2,6 +2,7 @@ package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -79,7 +80,7 @@ final class RedisConnections extends FeatureClient {
     RedisConnections(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
         super(cluster, SHARE, Feature.PIPELINES);
         this.durability = durability;
-        int flushed = RedisDatabase.all(cluster).getLast().number;
+        Database flushed = RedisDatabase.all(cluster).getLast().database;
         for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
             effects.add(new RedisEffects(invariants.committed(partition), flushed));
         }

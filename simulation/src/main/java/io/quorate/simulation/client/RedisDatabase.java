@@ -5,11 +5,11 @@ import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /** The part of a Redis database that is in one partition. The pipelines, the collections and other clients share two. */
 final class RedisDatabase {
-    /** The keys of database 0 share this hash tag, which maps to another partition than the other database. */
+    /** The keys of the sharded database share this hash tag, which maps to another partition than the other database. */
     static final String HASH_TAG = "{redis}";
 
     /** Long enough for several retries, and short enough that some requests time out. */
@@ -33,27 +33,27 @@ final class RedisDatabase {
 
     private static final int MAX_VALUE_BYTES = 1_024;
 
-    final int number;
+    final Database database;
     final int partition;
     private final SimulatedCluster cluster;
 
-    RedisDatabase(SimulatedCluster cluster, int number, int partition) {
+    RedisDatabase(SimulatedCluster cluster, Database database, int partition) {
         this.cluster = cluster;
-        this.number = number;
+        this.database = database;
         this.partition = partition;
     }
 
     /** Returns two databases in different partitions, because a retry record does not name its database. */
     static List<RedisDatabase> all(SimulatedCluster cluster) {
         Partitioning partitioning = cluster.topology().partitioning();
-        int other = partitioning.partitioner() == Partitioner.CRC16 ? 2 : 1;
+        Database other = new Database(partitioning.partitioner() == Partitioner.CRC16 ? 2 : 1);
         return List.of(
-                new RedisDatabase(cluster, 0, partitioning.of(Bytes.utf8(HASH_TAG))),
-                new RedisDatabase(cluster, other, partitioning.of(Databases.prefix(other))));
+                new RedisDatabase(cluster, Database.SHARDED, partitioning.of(Bytes.utf8(HASH_TAG))),
+                new RedisDatabase(cluster, other, other.partition(partitioning)));
     }
 
     Bytes stored(String key) {
-        return Databases.stored(number, Bytes.utf8(key));
+        return database.stored(Bytes.utf8(key));
     }
 
     /** Returns a transaction of commands whose arguments are separated by spaces. */
@@ -87,7 +87,7 @@ final class RedisDatabase {
         return new RedisBatch(
                 partition,
                 cluster.topology().partitions(),
-                number,
+                database,
                 MAX_VALUE_BYTES,
                 writes,
                 commands,

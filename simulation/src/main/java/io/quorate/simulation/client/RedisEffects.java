@@ -1,10 +1,10 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.watch.MessageFeed;
 import io.quorate.simulation.check.CommittedLog;
 import io.quorate.simulation.machine.Invariant;
@@ -33,8 +33,8 @@ final class RedisEffects {
     private long scanned;
     private int flushes;
 
-    RedisEffects(CommittedLog log, int flushedDatabase) {
-        this.flushed = Databases.prefix(flushedDatabase);
+    RedisEffects(CommittedLog log, Database flushedDatabase) {
+        this.flushed = flushedDatabase.prefix();
         this.log = log;
     }
 
@@ -66,7 +66,6 @@ final class RedisEffects {
             for (int item = 0; item < changes.size(); item++) {
                 switch (changes.get(item)) {
                     case Change.Put put -> {
-                        checkMarker(put.key());
                         found(RedisCall.text(put.record()), item, false);
                     }
                     case Change.Publish(Publication publication) -> {
@@ -93,17 +92,6 @@ final class RedisEffects {
                     Invariant.REPEATED_IS_DONE_ONCE,
                     "the Redis %s has effects in entry %d and again in entry %d"
                             .formatted(token, first.index(), scanned));
-        }
-    }
-
-    private void checkMarker(Bytes key) {
-        int database = Databases.of(key);
-        if (database > 0
-                && !log.staged(scanned).isDecided()
-                && log.visible(Databases.prefix(database), scanned).isEmpty()) {
-            throw log.violation(
-                    Invariant.STATE_FOLLOWS_FROM_LOG,
-                    "entry %d stores %s in a database without a marker".formatted(scanned, key));
         }
     }
 }

@@ -77,12 +77,12 @@ final class RedisWorkload {
     }
 
     private RedisCall call(RedisCall.Kind kind, RedisDatabase database, String name) {
-        String key = database.number == 0 ? RedisDatabase.HASH_TAG + name : name;
+        String key = database.database.isSharded() ? RedisDatabase.HASH_TAG + name : name;
         CommittedLog log = invariants.committed(database.partition);
         Revision watched = log.visible(database.stored(key), log.last())
                 .map(Record::revision)
                 .orElse(Revision.NONE);
         long ttlMillis = 1L + time.random().nextInt(MAX_TTL_MILLIS);
-        return new RedisCall(kind, database.number, key, RedisCall.TOKEN_PREFIX + ++tokens, ttlMillis, watched);
+        return new RedisCall(kind, database.database, key, RedisCall.TOKEN_PREFIX + ++tokens, ttlMillis, watched);
     }
 }

@@ -10,13 +10,13 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.port.KeyTally;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Glob;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.scan.OmittedValues;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.simulation.check.CommittedLog;
@@ -142,6 +142,10 @@ final class ScanCalls {
         List<KeyedRecord> first = expected.stream()
                 .limit(scan.request().limit())
                 .takeWhile(each -> !startsPage(each.key(), scan.request()))
+                // The first record of a database may be one that no listing shows.
+                .takeWhile(each -> page.next()
+                        .filter(next -> startsPage(next, scan.request()) && next.compareTo(each.key()) <= 0)
+                        .isEmpty())
                 .toList();
         boolean ends = page.next().isEmpty();
         boolean correct =
@@ -173,9 +177,9 @@ final class ScanCalls {
         }
     }
 
-    /** The marker of a Redis database always starts a page. */
+    /** An unsharded database always starts a page. */
     private static boolean startsPage(Bytes key, ScanRequest request) {
-        return key.equals(Databases.prefix(Databases.of(key))) && !key.equals(request.start());
+        return !Database.of(key).isSharded() && !Database.of(key).equals(Database.of(request.start()));
     }
 
     private boolean matchesStored(int partition, long index, List<KeyedRecord> stored, List<KeyedRecord> returned) {
@@ -204,7 +208,7 @@ final class ScanCalls {
             Bytes key = stateKey.key();
             Optional<Record> visible = log.visible(key, index);
             if (visible.isPresent()
-                    && !ReservedKeys.matches(key)
+                    && Key.isKey(key)
                     && key.startsWith(request.prefix())
                     && key.compareTo(request.start()) >= 0) {
                 expected.add(new KeyedRecord(key, project(request, visible.get())));

@@ -2,14 +2,14 @@ package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Feature;
@@ -21,7 +21,6 @@ import io.quorate.simulation.queue.DatabaseClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -48,23 +47,23 @@ final class SearchClients extends DatabaseClient {
 
     private static final long CLOCK_TOLERANCE_MILLIS = 60;
 
-    private final List<Integer> databases;
+    private final List<Database> databases;
     private long committedNanos;
     private int lastToken;
 
     SearchClients(SimulatedCluster cluster, ReplicaChecks invariants) {
         super(cluster, invariants, SHARE, Feature.SEARCH);
-        this.databases = IntStream.range(neighbor + 1, Databases.COUNT)
-                .filter(database -> cluster.topology().partitioning().of(Databases.prefix(database)) == partition)
+        this.databases = Database.ALL.stream()
+                .filter(database -> database.compareTo(neighbor) > 0)
+                .filter(database -> database.partition(cluster.topology().partitioning()) == partition)
                 .limit(2)
-                .boxed()
                 .toList();
         invariants.onCommitted((_, of) -> committedNanos = of == partition ? time.nanos() : committedNanos);
     }
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        int database = databases.get(time.chance(0.75) ? 0 : 1);
+        Database database = databases.get(time.chance(0.75) ? 0 : 1);
         boolean isLong = cluster.has(Feature.LONG_REQUESTS) && !faultFree && time.chance(0.2);
         int kind = time.random().nextInt(50);
         RedisBatch write;
@@ -91,7 +90,7 @@ final class SearchClients extends DatabaseClient {
         time.within(1, MAX_DELAY_MICROS, () -> search(database, faultFree));
     }
 
-    private List<String> change(int database) {
+    private List<String> change(Database database) {
         String key = time.any(KEYS);
         String field = time.any(FIELDS);
         String set = "HSET " + key + " " + field + " " + ++lastToken + (time.chance(0.3) ? PADDING : "");
@@ -112,12 +111,12 @@ final class SearchClients extends DatabaseClient {
     }
 
     /** A query that counts as a write is merged with writes, and its retry is logged. */
-    private void search(int database, boolean faultFree) {
+    private void search(Database database, boolean faultFree) {
         search(database, batch(database, SEARCH, time.chance(0.3)), faultFree);
     }
 
     /** @param request a search, or a transaction that begins with one */
-    private void search(int database, RedisBatch request, boolean faultFree) {
+    private void search(Database database, RedisBatch request, boolean faultFree) {
         long startIndex = log.last();
         long idleMillis = (time.nanos() - committedNanos) / Now.NANOS_PER_MILLI;
         send(request, outcome -> {
@@ -138,20 +137,20 @@ final class SearchClients extends DatabaseClient {
      *
      * @param idleMillis how long the last entry had been committed at that start
      */
-    private void check(int database, Reply result, long startIndex, long idleMillis) {
+    private void check(Database database, Reply result, long startIndex, long idleMillis) {
         boolean hasOneClock =
                 log.at(startIndex).filter(entry -> entry.term() == term()).isPresent();
         long startMillis = hasOneClock
                 ? log.logTime(startIndex) + (long) (idleMillis * MIN_CLOCK_RATE) - CLOCK_TOLERANCE_MILLIS
                 : 0;
-        Predicate<Bytes> isInDatabase = key -> Databases.of(key) == database;
+        Predicate<Bytes> isInDatabase = key -> Database.of(key).equals(database);
         if (LongStream.rangeClosed(startIndex, log.last())
                 .noneMatch(index -> (result.equals(NO_INDEX) || !log.dividesWrite(index, isInDatabase))
                         && result.equals(scan(database, index, 0))
                         && result.equals(scan(database, index, startMillis)))) {
             throw violation(
                     Invariant.SEARCH_EQUALS_SCAN,
-                    "between entries %d and %d, a search of database %d returned %s, but a scan at its start %s"
+                    "between entries %d and %d, a search of %s returned %s, but a scan at its start %s"
                             .formatted(
                                     startIndex, log.last(), database, result, scan(database, startIndex, startMillis))
                             .replace(PADDING, "~"));
@@ -162,9 +161,9 @@ final class SearchClients extends DatabaseClient {
     }
 
     /** Returns the reply that the state after an entry implies, at the entry's time or at this one if it is later. */
-    private Reply scan(int database, long index, long minMillis) {
+    private Reply scan(Database database, long index, long minMillis) {
         long timeMillis = Math.max(log.logTime(index), minMillis);
-        return log.visible(Databases.stored(database, ReservedKeys.INDEXES), index)
+        return log.visible(InternalRecord.INDEXES.in(database), index)
                 .map(catalog -> SimulatedSearch.prefixOf(database, catalog))
                 .<Reply>map(prefix -> new Reply.Array(KEYS.stream()
                         .map(name -> key(database, name))

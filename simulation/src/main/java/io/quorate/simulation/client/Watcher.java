@@ -8,12 +8,12 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.core.watch.WatchPosition;
 import io.quorate.core.watch.WatchScope;
@@ -246,7 +246,7 @@ final class Watcher {
                 Optional.of(new KeyChange.Expired(expire.key(), revision, item, entry.logTimeMillis()));
             default -> Optional.empty();
         };
-        return change.filter(found -> found.key().startsWith(prefix) && !StagingKeys.isInternal(found.key()));
+        return change.filter(found -> found.key().startsWith(prefix) && Key.isKey(found.key()));
     }
 
     /** Describes a partition in which the watch has not reached the given index. */

@@ -193,6 +193,7 @@ final class SimulatedHeartbeats {
                 Optional.empty(),
                 health().takeReport(true),
                 false,
+                Optional.empty(),
                 cluster.nodes().map(nodes -> nodes.announcement(worker)));
     }
 

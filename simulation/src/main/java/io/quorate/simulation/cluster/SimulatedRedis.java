@@ -3,7 +3,6 @@ package io.quorate.simulation.cluster;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Space;
-import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
@@ -75,11 +74,9 @@ public final class SimulatedRedis implements RedisEnvironment {
     }
 
     @Override
-    public boolean storesReadOnly(int partition) {
-        return !forgetsReadOnly
-                && disk.get()
-                        .read(partition, Space.SYSTEM, SystemKeys.READ_ONLY)
-                        .isPresent();
+    public boolean mayStore(int partition, Space space, Bytes key) {
+        return !(forgetsReadOnly && space == Space.SYSTEM)
+                && disk.get().read(partition, space, key).isPresent();
     }
 
     @Override

@@ -4,13 +4,13 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.collection.StoredHash;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.IndexCatalog;
@@ -94,7 +94,7 @@ public final class SimulatedSearch implements SearchEngine {
     }
 
     /** By partition and database. */
-    private final Map<Integer, Map<Integer, Index>> indexes = new TreeMap<>();
+    private final Map<Integer, Map<Database, Index>> indexes = new TreeMap<>();
 
     private final Set<View> openViews = new HashSet<>();
 
@@ -108,14 +108,14 @@ public final class SimulatedSearch implements SearchEngine {
     }
 
     /** Returns the stored prefix of the index that a catalog defines. */
-    public static Bytes prefixOf(int database, Record catalog) {
+    public static Bytes prefixOf(Database database, Record catalog) {
         try {
             var create = IndexCatalog.decode(catalog.value())
                     .orElseThrow()
                     .commands()
                     .getFirst();
-            return Databases.stored(
-                    database, IndexDefinition.parse(create).prefixes().getFirst());
+            return database.storedPrefix(
+                    IndexDefinition.parse(create).prefixes().getFirst());
         } catch (CommandException invalid) {
             throw new IllegalStateException(invalid);
         }
@@ -128,14 +128,14 @@ public final class SimulatedSearch implements SearchEngine {
 
     @Override
     public View update(int partition, Snapshot snapshot, Changes changes) {
-        Map<Integer, Index> updated = new TreeMap<>(indexes.getOrDefault(partition, Map.of()));
-        for (int database = 1; database < Databases.COUNT; database++) {
-            Bytes catalog = Databases.stored(database, ReservedKeys.INDEXES);
+        Map<Database, Index> updated = new TreeMap<>(indexes.getOrDefault(partition, Map.of()));
+        for (Database database : Database.UNSHARDED) {
+            Bytes catalog = InternalRecord.INDEXES.in(database);
             if (changes.isIncomplete() || changes.keys().contains(catalog)) {
                 updated.compute(
                         database,
-                        (number, _) -> snapshot.key(catalog)
-                                .map(record -> prefixOf(number, record))
+                        (_, _) -> snapshot.key(catalog)
+                                .map(record -> prefixOf(database, record))
                                 .map(prefix -> new Index(prefix, Map.of(), Optional.of(prefix)))
                                 .orElse(null));
             }
@@ -157,9 +157,9 @@ public final class SimulatedSearch implements SearchEngine {
     }
 
     private final class IndexView implements View {
-        private final Map<Integer, Index> byDatabase;
+        private final Map<Database, Index> byDatabase;
 
-        IndexView(Map<Integer, Index> byDatabase) {
+        IndexView(Map<Database, Index> byDatabase) {
             this.byDatabase = byDatabase;
         }
 
@@ -205,7 +205,8 @@ public final class SimulatedSearch implements SearchEngine {
             }
             if (query.command().keyword(0).equals(MEMBERS)) {
                 return Optional.of(Reply.array(
-                        index.hashes().keySet(), key -> new Reply.Bulk(Databases.clientKey(query.database(), key))));
+                        index.hashes().keySet(),
+                        key -> new Reply.Bulk(query.database().name(key))));
             }
             List<Reply> found = new ArrayList<>();
             Map<Bytes, Hash> hashes = new TreeMap<>(index.hashes());

@@ -2,11 +2,11 @@ package io.quorate.simulation.copy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Feature;
@@ -28,11 +28,11 @@ public final class ChangeFollower extends DatabaseClient {
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        int database = time.any(List.of(DATABASE, neighbor));
+        Database database = time.any(List.of(DATABASE, neighbor));
         Revision from = position;
         long startIndex = log.last();
-        String command = CopyCommandsV1.CHANGES + " " + Databases.prefix(database) + " " + from;
-        send(worker, batch(0, parse(command), false), outcome -> {
+        String command = CopyCommandsV1.CHANGES + " " + database.prefix() + " " + from;
+        send(worker, batch(Database.SHARDED, parse(command), false), outcome -> {
             if (!(replyOf(outcome) instanceof Reply.Array(List<Reply> items))) {
                 return;
             }
@@ -51,14 +51,14 @@ public final class ChangeFollower extends DatabaseClient {
         });
     }
 
-    private void checkNamed(Entry entry, int database, List<Reply> names) {
-        Bytes prefix = Databases.prefix(database);
+    private void checkNamed(Entry entry, Database database, List<Reply> names) {
+        Bytes prefix = database.prefix();
         for (Change change : entry.changes()) {
             boolean isMissed = change instanceof Change.Clear clear
                     ? clear.keys().overlaps(prefix)
                     : change.clientKey()
-                            .filter(key -> key.startsWith(prefix) && !key.equals(prefix) && !ReservedKeys.matches(key))
-                            .filter(key -> !names.contains(new Reply.Bulk(Databases.clientKey(database, key))))
+                            .filter(key -> key.startsWith(prefix) && Key.isKey(key))
+                            .filter(key -> !names.contains(new Reply.Bulk(database.name(key))))
                             .isPresent();
             if (isMissed) {
                 throw violation(

@@ -11,12 +11,12 @@ import io.quorate.api.ScanRequest;
 import io.quorate.api.json.ElementJson;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.redis.transfer.Elements;
 import io.quorate.redis.transfer.TransferCommands;
@@ -69,8 +69,7 @@ public final class Exports extends DatabaseClient {
 
     private final class Export {
         private final String id = "export-" + ++lastId;
-        private final Bytes prefix =
-                time.any(List.of(Bytes.EMPTY, Databases.prefix(DATABASE), Databases.prefix(neighbor)));
+        private final Bytes prefix = time.any(List.of(Bytes.EMPTY, DATABASE.prefix(), neighbor.prefix()));
         private final long startIndex = log.last();
         private final long startTerm = term();
         private final boolean faultFree;
@@ -95,7 +94,7 @@ public final class Exports extends DatabaseClient {
             time.within(
                     1,
                     MAX_PAUSE_MICROS,
-                    () -> send(batch(0, command, false), outcome -> {
+                    () -> send(batch(Database.SHARDED, command, false), outcome -> {
                         running--;
                         if (outcome instanceof RedisOutcome.Done && !(replyOf(outcome) instanceof Reply.ErrorReply)) {
                             then.accept(replyOf(outcome));
@@ -139,7 +138,7 @@ public final class Exports extends DatabaseClient {
         }
 
         private boolean isExported(Bytes key) {
-            return key.startsWith(prefix) && !ReservedKeys.matches(key);
+            return key.startsWith(prefix) && Key.isKey(key);
         }
 
         private void compare(KeyedRecord listed) {

@@ -3,15 +3,16 @@ package io.quorate.simulation.copy;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Feature;
@@ -54,11 +55,11 @@ public final class WriteBlocks extends DatabaseClient {
         }
     }
 
-    private RedisBatch command(int database, String mode) {
-        return batch(0, parse(CopyCommandsV1.READ_ONLY + " " + Databases.prefix(database) + " " + mode), true);
+    private RedisBatch command(Database database, String mode) {
+        return batch(Database.SHARDED, parse(CopyCommandsV1.READ_ONLY + " " + database.prefix() + " " + mode), true);
     }
 
-    private void block(int database, String mode, int attempt) {
+    private void block(Database database, String mode, int attempt) {
         send(command(database, mode), outcome -> {
             Reply reply = replyOf(outcome);
             if (reply.equals(Reply.OK) || reply.equals(new Reply.Array(List.of()))) {
@@ -75,7 +76,7 @@ public final class WriteBlocks extends DatabaseClient {
         });
     }
 
-    private void lift(int database) {
+    private void lift(Database database) {
         send(command(database, "OFF"), outcome -> {
             mayBeLifted |= outcome instanceof RedisOutcome.Unknown;
             if (replyOf(outcome).equals(Reply.OK)) {
@@ -86,29 +87,28 @@ public final class WriteBlocks extends DatabaseClient {
         });
     }
 
-    private boolean isReadOnly(int database, long index) {
+    private boolean isReadOnly(Database database, long index) {
         return log.state(Space.SYSTEM, SystemKeys.READ_ONLY, index)
                 .filter(record ->
-                        BitSet.valueOf(record.value().bytes().toArray()).get(database))
+                        BitSet.valueOf(record.value().bytes().toArray()).get(database.code()))
                 .isPresent();
     }
 
-    private void checkUnchanged(int database, long acknowledgedIndex) {
+    private void checkUnchanged(Database database, long acknowledgedIndex) {
         cluster.coverage().used(Feature.READ_ONLY_DATABASES);
         for (long index = acknowledgedIndex; index <= log.last(); index++) {
             if (!isReadOnly(database, index)) {
                 if (mayBeLifted) {
                     return;
                 }
-                throw violation(
-                        Invariant.READ_ONLY_HOLDS, "database %d is writable in entry %d".formatted(database, index));
+                throw violation(Invariant.READ_ONLY_HOLDS, "%s is writable in entry %d".formatted(database, index));
             }
             Entry entry = log.entry(index);
             for (Change change : entry.changes()) {
                 if (index > acknowledgedIndex && isClientWrite(database, entry, change)) {
                     throw violation(
                             Invariant.READ_ONLY_HOLDS,
-                            "database %d is read-only since entry %d, but entry %d has %s"
+                            "%s is read-only since entry %d, but entry %d has %s"
                                     .formatted(database, acknowledgedIndex, index, change));
                 }
             }
@@ -116,21 +116,21 @@ public final class WriteBlocks extends DatabaseClient {
     }
 
     /** Expiry, eviction and redelivery continue. */
-    private boolean isClientWrite(int database, Entry entry, Change change) {
+    private boolean isClientWrite(Database database, Entry entry, Change change) {
         Optional<Record> before =
                 change.clientKey().flatMap(key -> log.visible(key, entry.index() - 1, entry.logTimeMillis()));
         return switch (change) {
-            case Change.Clear clear -> clear.keys().overlaps(Databases.prefix(database));
+            case Change.Clear clear -> clear.keys().overlaps(database.prefix());
             case Change.Delete(Bytes key) ->
-                Databases.of(key) == database
+                Database.of(key).equals(database)
                         && before.filter(record -> !cluster.redisConfig()
                                         .limitOf(database)
                                         .policy()
                                         .mayEvict(record.expiresMillis() != Record.NEVER))
                                 .isPresent();
             case Change.Put(Bytes key, Record record) ->
-                Databases.of(key) == database
-                        && !ReservedKeys.matches(key)
+                Database.of(key).equals(database)
+                        && Key.isKey(key)
                         && !(key.equals(key(database, Jobs.QUEUE))
                                 && length(record)
                                         > before.map(WriteBlocks::length).orElse(0L)
@@ -144,8 +144,8 @@ public final class WriteBlocks extends DatabaseClient {
     }
 
     /** The changes of a long sweep are in several entries. */
-    private boolean endsDelivery(int database, Entry entry) {
-        return !log.versions(Databases.stored(database, ReservedKeys.ELEMENTS), entry.index() - 1, entry.index())
+    private boolean endsDelivery(Database database, Entry entry) {
+        return !log.versions(InternalRecord.ELEMENTS.in(database), entry.index() - 1, entry.index())
                         .isEmpty()
                 || log.staged(entry.index() - 1).isDecided()
                 || log.staged(entry.index()).isDecided();
@@ -157,7 +157,7 @@ public final class WriteBlocks extends DatabaseClient {
         if (!isUsed) {
             return;
         }
-        for (int database : List.of(DATABASE, neighbor)) {
+        for (Database database : List.of(DATABASE, neighbor)) {
             expectWrite(database, true);
             await(command(database, "ON"));
             expectWrite(database, false);
@@ -166,11 +166,10 @@ public final class WriteBlocks extends DatabaseClient {
         }
     }
 
-    private void expectWrite(int database, boolean isAllowed) {
+    private void expectWrite(Database database, boolean isAllowed) {
         Reply reply = await(write(database, List.of("SET probe 1"), false));
         if (isError(reply, "READONLY") == isAllowed) {
-            throw violation(
-                    Invariant.READ_ONLY_HOLDS, "without faults, database %d replied %s".formatted(database, reply));
+            throw violation(Invariant.READ_ONLY_HOLDS, "without faults, %s replied %s".formatted(database, reply));
         }
     }
 }

@@ -10,15 +10,16 @@ import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.SimulatedCluster;
@@ -57,7 +58,7 @@ public final class CacheClients extends DatabaseClient {
     private static final List<String> CLEANUPS = List.of("DEL history", "LTRIM history 0 0", "RPOP history 3");
 
     private final SizeLimit limit;
-    private final int other;
+    private final Database other;
 
     private int lastToken;
 
@@ -69,7 +70,7 @@ public final class CacheClients extends DatabaseClient {
         this.limit = policy.mayEvict(false)
                 ? new SizeLimit(neighbor, SMALL_LIMIT_BYTES, policy)
                 : new SizeLimit(DATABASE, SHARED_LIMIT_BYTES, policy);
-        this.other = limit.database() == DATABASE ? neighbor : DATABASE;
+        this.other = limit.database().equals(DATABASE) ? neighbor : DATABASE;
     }
 
     /** The highest feature level that a worker has learned. */
@@ -87,7 +88,7 @@ public final class CacheClients extends DatabaseClient {
             changeLimits();
         }
         boolean isOther = time.chance(OTHER_DATABASE);
-        int database = isOther ? other : limit.database();
+        Database database = isOther ? other : limit.database();
         CacheKey key = time.any(isOther ? CacheKey.ALL.subList(0, OTHER_KEYS) : CacheKey.ALL);
         boolean isLong = cluster.has(Feature.LONG_REQUESTS) && !faultFree && time.chance(LONG_REQUESTS);
         String token = nextToken();
@@ -134,15 +135,13 @@ public final class CacheClients extends DatabaseClient {
         });
     }
 
-    /** Writes over HTTP, maybe with keys in other partitions. Only a Redis command can create the database. */
-    private void put(SimulatedWorker worker, int database, CacheKey key, String token) {
-        List<Command> commands = new ArrayList<>(List.of(
-                new Command.Get(Databases.prefix(database), new Condition.Exists()),
-                new Command.Put(
-                        key(database, key.name()),
-                        text(CacheKey.value(token, time.random())),
-                        Condition.ALWAYS,
-                        key.ttlMillis() == 0 ? Lifetime.FOREVER : new Lifetime.For(key.ttlMillis()))));
+    /** Writes over HTTP, maybe with keys in other partitions. */
+    private void put(SimulatedWorker worker, Database database, CacheKey key, String token) {
+        List<Command> commands = new ArrayList<>(List.of(new Command.Put(
+                key(database, key.name()),
+                text(CacheKey.value(token, time.random())),
+                Condition.ALWAYS,
+                key.ttlMillis() == 0 ? Lifetime.FOREVER : new Lifetime.For(key.ttlMillis()))));
         if (cluster.has(Feature.TRANSACTIONS)) {
             // The partition of the first key coordinates.
             commands.add(
@@ -169,17 +168,16 @@ public final class CacheClients extends DatabaseClient {
         return Value.raw(Bytes.utf8(text), Value.OCTET_STREAM);
     }
 
-    private void refused(SimulatedWorker worker, int database) {
-        if (database == other || !cluster.has(Feature.SIZE_LIMITS)) {
-            throw violation(
-                    Invariant.SIZE_STAYS_NEAR_LIMIT, "database " + database + " is not full, but refused a write");
+    private void refused(SimulatedWorker worker, Database database) {
+        if (database.equals(other) || !cluster.has(Feature.SIZE_LIMITS)) {
+            throw violation(Invariant.SIZE_STAYS_NEAR_LIMIT, database + " is not full, but refused a write");
         }
         cluster.coverage().used(Feature.SIZE_LIMITS);
         cleanUp(worker, database, time.any(CLEANUPS), false);
         cleanUp(worker, database, "PEXPIRE " + time.any(CacheKey.ALL).name() + " 1", false);
     }
 
-    private void cleanUp(SimulatedWorker worker, int database, String command, boolean isLong) {
+    private void cleanUp(SimulatedWorker worker, Database database, String command, boolean isLong) {
         send(worker, write(database, List.of(command), isLong), outcome -> {
             if (isError(replyOf(outcome), "OOM")) {
                 throw violation(Invariant.SIZE_STAYS_NEAR_LIMIT, "a full database refused " + command);
@@ -216,16 +214,18 @@ public final class CacheClients extends DatabaseClient {
     }
 
     private void checkDeletion(long index, Bytes key, Record record) {
-        int database = Databases.of(key);
-        if (database != DATABASE && database != neighbor) {
+        Database database = Database.of(key);
+        if (!database.equals(DATABASE) && !database.equals(neighbor)) {
             return;
         }
-        String name = Databases.clientKey(database, key).toString();
-        boolean isInternal = name.isEmpty() || ReservedKeys.matches(key);
-        if (!isInternal && CacheKey.ALL.stream().noneMatch(each -> each.name().equals(name))) {
+        String name = database.name(key).toString();
+        boolean isInternal = !Key.isKey(key);
+        if (InternalRecord.MARKER.is(key)
+                || (!isInternal
+                        && CacheKey.ALL.stream().noneMatch(each -> each.name().equals(name)))) {
             return;
         }
-        if (isInternal || database == other || !limit.policy().mayEvict(record.expiresMillis() != Record.NEVER)) {
+        if (isInternal || database.equals(other) || !limit.policy().mayEvict(record.expiresMillis() != Record.NEVER)) {
             throw violation(
                     Invariant.EVICTION_FOLLOWS_POLICY, "entry %d evicts %s under %s".formatted(index, key, limit));
         }

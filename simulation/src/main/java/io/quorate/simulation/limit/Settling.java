@@ -5,11 +5,11 @@ import io.quorate.api.Record;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.KeyTally;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.StateKey;
@@ -86,8 +86,8 @@ final class Settling {
             throw violation("a write was refused", before);
         }
         List<String> cleanup = before.keySet().stream()
-                .filter(name -> !isInternal(name))
-                .map(name -> "PEXPIRE " + Databases.clientKey(limit.database(), name) + " 1")
+                .filter(name -> Key.isKey(name))
+                .map(name -> "PEXPIRE " + limit.database().name(name) + " 1")
                 .toList();
         Reply reply = clients.await(clients.write(limit.database(), cleanup, false));
         clients.run(2);
@@ -139,12 +139,8 @@ final class Settling {
     private boolean isFull(Map<Bytes, Stored> contents, int percent) {
         return 100 * bytes(contents) > percent * limit.maxBytes()
                 && contents.entrySet().stream()
-                        .noneMatch(each -> !isInternal(each.getKey())
+                        .noneMatch(each -> Key.isKey(each.getKey())
                                 && limit.policy().mayEvict(each.getValue().expiresMillis() != Record.NEVER));
-    }
-
-    private boolean isInternal(Bytes key) {
-        return ReservedKeys.matches(key) || key.equals(Databases.prefix(limit.database()));
     }
 
     private static long bytes(Map<Bytes, Stored> contents) {
@@ -154,7 +150,7 @@ final class Settling {
     private Map<Bytes, Stored> contents() {
         Map<Bytes, Stored> contents = new TreeMap<>();
         for (StateKey key : clients.log.keys()) {
-            if (Databases.of(key.key()) == limit.database()) {
+            if (Database.of(key.key()).equals(limit.database())) {
                 clients.log
                         .visible(key.key(), clients.log.last())
                         .ifPresent(record ->

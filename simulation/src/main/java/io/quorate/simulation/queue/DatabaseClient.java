@@ -5,11 +5,11 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Revision;
 import io.quorate.core.Checksums;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
@@ -29,12 +29,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +40,7 @@ import java.util.stream.Stream;
  * Every request ends with its callback: the outcome is unknown if its worker has stopped.
  */
 public abstract class DatabaseClient extends FeatureClient {
-    public static final int DATABASE = 9;
+    public static final Database DATABASE = new Database(9);
 
     private static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
     private static final long POLL_MILLIS = 20;
@@ -53,7 +51,7 @@ public abstract class DatabaseClient extends FeatureClient {
     public final int partition;
 
     /** The other database. */
-    public final int neighbor;
+    public final Database neighbor;
 
     /** For each write with a token and a known outcome, whether it was applied. */
     public final Map<String, Boolean> outcomes = new TreeMap<>();
@@ -63,9 +61,9 @@ public abstract class DatabaseClient extends FeatureClient {
     protected DatabaseClient(SimulatedCluster cluster, ReplicaChecks invariants, double share, Feature... features) {
         super(cluster, share, features);
         Partitioning partitioning = cluster.topology().partitioning();
-        this.partition = partitioning.of(Databases.prefix(DATABASE));
-        this.neighbor = IntStream.range(DATABASE + 1, Databases.COUNT)
-                .filter(database -> partitioning.of(Databases.prefix(database)) == partition)
+        this.partition = DATABASE.partition(partitioning);
+        this.neighbor = Database.ALL.stream()
+                .filter(database -> database.compareTo(DATABASE) > 0 && database.partition(partitioning) == partition)
                 .findFirst()
                 .orElseThrow();
         this.log = invariants.committed(partition);
@@ -151,17 +149,17 @@ public abstract class DatabaseClient extends FeatureClient {
         return invariants.establishedTerm(partition);
     }
 
-    public RedisBatch batch(int database, AtomicCommand command, boolean writes) {
+    public RedisBatch batch(Database database, AtomicCommand command, boolean writes) {
         return batch(database, command, writes, List.of());
     }
 
     /** Returns a write of one command, or else a transaction. */
-    public RedisBatch write(int database, List<String> commands, boolean isLong) {
+    public RedisBatch write(Database database, List<String> commands, boolean isLong) {
         boolean isSingle = commands.size() == 1 && !isLong;
         return batch(database, isSingle ? parse(commands.getFirst()) : transaction(commands, isLong), true);
     }
 
-    public RedisBatch script(int database, String source, String arguments, boolean isLong) {
+    public RedisBatch script(Database database, String source, String arguments, boolean isLong) {
         RedisBatch.Script script = script(source);
         String call = "EVALSHA " + script.sha1() + " " + arguments;
         return batch(database, transaction(List.of(call), isLong), true, List.of(script));
@@ -169,7 +167,7 @@ public abstract class DatabaseClient extends FeatureClient {
 
     public static RedisBatch.Script script(String source) {
         Bytes text = Bytes.utf8(source);
-        return new RedisBatch.Script(Bytes.utf8(Checksums.sha1Hex(text)), Optional.of(text), OptionalInt.empty());
+        return new RedisBatch.Script(Bytes.utf8(Checksums.sha1Hex(text)), Optional.of(text), Optional.empty());
     }
 
     static AtomicCommand transaction(List<String> commands, boolean isLong) {
@@ -184,7 +182,8 @@ public abstract class DatabaseClient extends FeatureClient {
         return AtomicCommand.transaction(Stream.concat(parsed, marker).toList(), watched);
     }
 
-    private RedisBatch batch(int database, AtomicCommand command, boolean writes, List<RedisBatch.Script> scripts) {
+    private RedisBatch batch(
+            Database database, AtomicCommand command, boolean writes, List<RedisBatch.Script> scripts) {
         return new RedisBatch(
                 partition,
                 cluster.topology().partitions(),
@@ -216,8 +215,8 @@ public abstract class DatabaseClient extends FeatureClient {
         return reply instanceof Reply.ErrorReply(String text) && text.startsWith(code + " ");
     }
 
-    public static Bytes key(int database, String name) {
-        return Databases.stored(database, Bytes.utf8(name));
+    public static Bytes key(Database database, String name) {
+        return database.stored(Bytes.utf8(name));
     }
 
     /** Checks the {@link #outcomes} against the tokens in the committed log. */

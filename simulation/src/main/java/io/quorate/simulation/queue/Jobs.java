@@ -3,11 +3,11 @@ package io.quorate.simulation.queue;
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.delivery.DeliveryCommands;
 import io.quorate.redis.delivery.DeliveryTracker;
 import io.quorate.simulation.cluster.Feature;
@@ -51,7 +51,7 @@ public final class Jobs {
 
     private final DatabaseClient clients;
     private final Timeline time;
-    private final int database;
+    private final Database database;
     private final Map<Long, JobConsumer> consumers = new TreeMap<>();
 
     /** The acknowledged jobs, each with the last committed entry before its push. */
@@ -63,7 +63,7 @@ public final class Jobs {
     private boolean isFaultFree;
     private boolean hasEnded;
 
-    Jobs(DatabaseClient clients, int database) {
+    Jobs(DatabaseClient clients, Database database) {
         this.clients = clients;
         this.time = clients.time;
         this.database = database;
@@ -159,7 +159,7 @@ public final class Jobs {
 
     /** The hash has one further field. */
     private long pendingDeliveries() {
-        return Math.max(0, length(Databases.stored(database, ReservedKeys.ELEMENTS)) - 1);
+        return Math.max(0, length(InternalRecord.ELEMENTS.in(database)) - 1);
     }
 
     private long length(Bytes key) {

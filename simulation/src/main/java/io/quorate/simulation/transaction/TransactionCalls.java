@@ -12,6 +12,7 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedRequest;
@@ -217,7 +218,7 @@ public final class TransactionCalls extends FeatureClient {
     }
 
     private ClientRequest run(AtomicCommand atomicCommand, boolean writes) {
-        List<Integer> used = DeclaredKeys.of(LeaderCommands.ENGINE, atomicCommand, 0).stream()
+        List<Integer> used = DeclaredKeys.of(LeaderCommands.ENGINE, atomicCommand, Database.SHARDED).stream()
                 .map(partitioning::of)
                 .distinct()
                 .toList();

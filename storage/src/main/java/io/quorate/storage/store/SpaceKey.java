@@ -1,6 +1,8 @@
 package io.quorate.storage.store;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.platform.files.IoErrors;
@@ -22,8 +24,8 @@ public record SpaceKey(Space space, Bytes key) implements Comparable<SpaceKey> {
     @Override
     public String toString() {
         return switch (space) {
-            case KEYS -> "key " + key;
-            case PAGES -> "collection page " + key;
+            case KEYS -> "key " + Key.text(key);
+            case PAGES -> "collection page " + Database.of(key).namePrefix(key);
             case SYSTEM -> "idempotency key " + key;
         };
     }

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LabelTest {
     private static final UUID CLUSTER = new UUID(7, 7);
-    private static final RedisConfig REDIS =
-            RedisConfig.NONE.withProfile(true, 0).with(new SizeLimit(1, 1 << 20, SizeLimit.Policy.VOLATILE_TTL));
+    private static final RedisConfig REDIS = RedisConfig.NONE
+            .withProfile(true)
+            .with(new SizeLimit(new Database(1), 1 << 20, SizeLimit.Policy.VOLATILE_TTL));
     private static final String VERSION_3 =
             "5142414b03000000003328b52ffd203375010054020000010561646d696e030677726974653a076d6f6e69746f720000011001010101808040070200738e46002c4f30f4b8";
 

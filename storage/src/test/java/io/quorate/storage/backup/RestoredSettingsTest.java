@@ -10,6 +10,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.cluster.SizeLimit.Policy;
+import io.quorate.core.key.Database;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -19,9 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RestoredSettingsTest {
-    private static final RedisConfig PROFILE = RedisConfig.NONE.withProfile(true, 0);
-    private static final RedisConfig INTENDED = PROFILE.with(new SizeLimit(1, 1 << 30, Policy.ALLKEYS_LRU));
-    private static final SizeLimit MISTAKE = new SizeLimit(1, 1 << 20, Policy.ALLKEYS_LRU);
+    private static final RedisConfig PROFILE = RedisConfig.NONE.withProfile(true);
+    private static final RedisConfig INTENDED =
+            PROFILE.with(new SizeLimit(new Database(1), 1 << 30, Policy.ALLKEYS_LRU));
+    private static final SizeLimit MISTAKE = new SizeLimit(new Database(1), 1 << 20, Policy.ALLKEYS_LRU);
 
     private final BackedUpCluster cluster;
 

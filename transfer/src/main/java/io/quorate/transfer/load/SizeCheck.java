@@ -36,7 +36,7 @@ public record SizeCheck(Supplier<Optional<RedisConfig>> limits, Supplier<Optiona
                 continue;
             }
             Optional<KeyCounts> largest = sizes.stream()
-                    .filter(each -> !config.limitOf(each.owner()).holds(each.bytes()))
+                    .filter(each -> !config.limitOf(each.database()).holds(each.bytes()))
                     .max(Comparator.comparingLong(KeyCounts::bytes));
             if (largest.isEmpty()) {
                 return;
@@ -49,16 +49,16 @@ public record SizeCheck(Supplier<Optional<RedisConfig>> limits, Supplier<Optiona
     }
 
     private static LoadException tooLarge(RedisConfig config, KeyCounts size) {
-        SizeLimit limit = config.limitOf(size.owner());
+        SizeLimit limit = config.limitOf(size.database());
         return new LoadException(String.format(
                 Locale.ROOT,
                 "Redis's data needs a maxmemory of %1$dmb: database %2$d takes %3$,d bytes, and with its limit of %4$,d the node"
                         + " would %5$s. "
-                        + (config.hasOwnLimit(size.owner())
+                        + (config.hasOwnLimit(size.database())
                                 ? "Start the node without these files, run 'quorate database limit %2$d %1$dMiB', and restore again."
                                 : "Set 'maxmemory %1$dmb', or for 'quorate serve' --maxmemory %1$dMiB, and start again."),
                 SizeLimit.mebibytesFor(size.bytes()),
-                config.shown(size.owner()),
+                config.numbering().number(size.database()),
                 size.bytes(),
                 limit.maxBytes(),
                 limit.policy().mayEvict(true) ? "evict keys" : "refuse writes"));

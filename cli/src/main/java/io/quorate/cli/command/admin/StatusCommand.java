@@ -237,18 +237,17 @@ public final class StatusCommand extends AdminCommand {
 
     /** Returns a table of the advertised Redis endpoints, if any worker has more than a plain Redis port. */
     private static List<String> redis(List<AdminApi.Worker> workers) {
-        Table table = new Table("WORKER", "REDIS", "SENTINEL", "CLUSTER", "REDIS_DATABASE");
+        Table table = new Table("WORKER", "REDIS", "SENTINEL", "CLUSTER");
         boolean shown = false;
         for (AdminApi.Worker worker : workers) {
             RedisEndpoints redis = worker.redis().orElse(RedisEndpoints.NONE);
             if (LoopId.of(worker.id()).isFirst() && redis.standalone().isPresent()) {
-                shown |= redis.addresses().count() > 1 || redis.database() != 0;
+                shown |= redis.addresses().count() > 1;
                 table.row(
                         worker.id(),
                         redis.standalone().get(),
                         redis.sentinel().orElse("-"),
-                        redis.cluster().orElse("-"),
-                        redis.database());
+                        redis.cluster().orElse("-"));
             }
         }
         return shown ? List.of("", table.toString()) : List.of();

@@ -3,12 +3,11 @@ package io.quorate.core.replica.copy;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.rules.Rule;
@@ -63,7 +62,7 @@ public final class ChangedKeys implements LeaderComponent {
      * Replies with the next position, whether that is the end of the applied log, and the database's keys up to it. In place
      * of the keys is a null if any may have changed.
      */
-    public Reply after(int database, Revision position) {
+    public Reply after(Database database, Revision position) {
         Revision end = replica.table().applied().revision();
         start(end.index());
         long term = replica.log().termAt(position.index());
@@ -82,8 +81,8 @@ public final class ChangedKeys implements LeaderComponent {
                 return reply(reached, false, new Reply.Array(found));
             }
             reached = each.getValue();
-            if (Databases.of(each.getKey()) == database) {
-                found.add(new Reply.Bulk(Databases.clientKey(database, each.getKey())));
+            if (Database.of(each.getKey()).equals(database)) {
+                found.add(new Reply.Bulk(database.name(each.getKey())));
             }
         }
         return reply(end, true, new Reply.Array(found));
@@ -113,7 +112,7 @@ public final class ChangedKeys implements LeaderComponent {
             Bytes key = change.clientKey().orElse(null);
             if (change instanceof Change.Clear) {
                 floor = entry.index();
-            } else if (key != null && isListed(key, change) && keys.putLast(key.compact(), revision) == null) {
+            } else if (key != null && Key.isKey(key) && keys.putLast(key.compact(), revision) == null) {
                 count(KEY_BYTES + (long) key.length());
             }
         }
@@ -123,12 +122,6 @@ public final class ChangedKeys implements LeaderComponent {
             floor = Math.max(floor, oldest.getValue().index());
             count(-KEY_BYTES - (long) oldest.getKey().length());
         }
-    }
-
-    private static boolean isListed(Bytes key, Change change) {
-        return !ReservedKeys.matches(key)
-                && !key.equals(Databases.prefix(Databases.of(key)))
-                && !(change instanceof Change.Put put && StagingKeys.isUpload(key, put.record()));
     }
 
     private void count(long more) {

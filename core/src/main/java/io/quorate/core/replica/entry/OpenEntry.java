@@ -58,7 +58,6 @@ public final class OpenEntry {
 
     private Map<Bytes, Integer> replaceablePages = new HashMap<>();
     private Map<Bytes, Integer> replaceableRows = new HashMap<>();
-    private final Set<Bytes> markers = new HashSet<>();
 
     /** The absent keys whose watches have the revision of the open entry, and so would miss a change in it. */
     private Set<Bytes> watched = new HashSet<>();
@@ -144,11 +143,6 @@ public final class OpenEntry {
     /** Whether a key may own pages. A write must then read the record that it replaces, so that it can drop them. */
     public boolean mayHavePages() {
         return mayHavePages;
-    }
-
-    /** A cache of the keys that hold a database's marker, which every write to it checks. A change removes its key. */
-    public Set<Bytes> markers() {
-        return markers;
     }
 
     public Removals removals() {
@@ -352,11 +346,6 @@ public final class OpenEntry {
         if (changes.isEmpty()) {
             logTimeMillis();
             context.touch(replica.partition);
-        }
-        if (change instanceof Change.Clear) {
-            markers.clear();
-        } else if (!markers.isEmpty()) {
-            change.clientKey().ifPresent(markers::remove);
         }
         changes.add(change);
         bytes += EntrySizes.of(change);

@@ -144,7 +144,7 @@ public final class CommandEvaluator {
             if (!key.isOnlyRead() && !scope.isInPartition().test(key.storedKey())) {
                 return false;
             }
-            if (keyspace.context().database() > 0) {
+            if (!keyspace.context().database().isSharded()) {
                 // Its other keys have the same hash tag.
                 break;
             }

@@ -1,5 +1,6 @@
 package io.quorate.core.replica.evaluation;
 
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.SystemKeys;
@@ -25,9 +26,9 @@ import io.quorate.core.replica.lock.Footprint;
 import io.quorate.core.replica.state.Removals;
 import io.quorate.core.replica.table.MemoryRange;
 import io.quorate.core.wire.RedisCodecV1;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Runs the first atomic command of a request off the event loop, and encodes its changes (ADR 53). */
 public final class LongEvaluation implements LongTask {
@@ -53,10 +54,10 @@ public final class LongEvaluation implements LongTask {
             implements CommandEvaluator.Pending {}
 
     /** @param parts none if nothing changes; the last one ends with the retry record */
-    public record Result(Reply reply, Parts parts, SpaceUse spaceUse, boolean hasPublished, BitSet databases) {
+    public record Result(Reply reply, Parts parts, SpaceUse spaceUse, boolean hasPublished, Set<Database> databases) {
 
         public static Result unchanged(Reply reply) {
-            return new Result(reply, Parts.none(), SpaceUse.NONE, false, new BitSet());
+            return new Result(reply, Parts.none(), SpaceUse.NONE, false, Set.of());
         }
 
         public boolean lacksMemory() {
@@ -164,7 +165,7 @@ public final class LongEvaluation implements LongTask {
             return Result.unchanged(Errors.failure("ERR the flush has read too much; nothing was changed"));
         }
         footprint.complete(done.changes().usedKeys());
-        BitSet databases = done.changes().databases(request.database());
+        Set<Database> databases = done.changes().databases(request.database());
         PartWriter parts = new PartWriter(start, partBytes, budget, view.createdIds());
         parts.addAll(done.changes(), view, request);
         if (!parts.isEmpty()) {

@@ -2,11 +2,10 @@ package io.quorate.core.replica.evaluation;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.redis.PartitionView;
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.table.ScannedPage;
 import java.util.List;
@@ -53,10 +52,7 @@ public final class ScannedKeys {
     private void apply(Change change) {
         if (change instanceof Change.Clear(KeyRanges cleared)) {
             expiries.keySet().removeIf(cleared::contains);
-        } else if (change instanceof Change.Put put
-                && covers(put.key())
-                && !StagingKeys.isUpload(put.key(), put.record())
-                && !ReservedKeys.matches(put.key())) {
+        } else if (change instanceof Change.Put put && covers(put.key()) && Key.isKey(put.key())) {
             expiries.put(put.key(), put.record().expiresMillis());
         } else {
             change.clientKey().ifPresent(expiries::remove);

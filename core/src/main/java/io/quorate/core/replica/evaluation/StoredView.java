@@ -6,6 +6,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
@@ -13,7 +14,6 @@ import io.quorate.core.log.StagedParts;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.Reply;
@@ -96,11 +96,11 @@ final class StoredView implements PartitionView {
     }
 
     @Override
-    public OptionalLong maintainedCount(int database) {
-        return task.unflushed.isEmpty() && footprint.mayList(Databases.prefix(database))
+    public OptionalLong maintainedCount(Database database) {
+        return task.unflushed.isEmpty() && footprint.mayList(database.prefix())
                 ? host.store().counts().stream()
                         .flatMap(List::stream)
-                        .filter(counts -> counts.database() == database && counts.isMarked())
+                        .filter(counts -> counts.database().equals(database))
                         .mapToLong(KeyCounts::keys)
                         .findFirst()
                 : OptionalLong.empty();
@@ -128,7 +128,7 @@ final class StoredView implements PartitionView {
 
     @Override
     public Reply search(Arguments query, Keyspace keyspace) {
-        if (!footprint.mayList(Databases.prefix(keyspace.context().database()))) {
+        if (!footprint.mayList(keyspace.context().database().prefix())) {
             budget.stop(LOCKED);
             return Reply.NULL;
         }

@@ -5,6 +5,7 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.SearchEngine;
@@ -99,10 +100,10 @@ public final class IndexUpdate implements LongTask {
             }
 
             @Override
-            public long countKeys(int database) {
+            public long countKeys(Database database) {
                 return host.store().counts().stream()
                         .flatMap(List::stream)
-                        .filter(counts -> counts.database() == database)
+                        .filter(counts -> counts.database().equals(database))
                         .mapToLong(KeyCounts::keys)
                         .sum();
             }

@@ -6,6 +6,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.key.Database;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
@@ -122,7 +123,7 @@ public final class OwnQueries {
         }
 
         @Override
-        public long countKeys(int database) {
+        public long countKeys(Database database) {
             return 0;
         }
     }

@@ -2,12 +2,12 @@ package io.quorate.core.replica.index;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.SearchEngine;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;
@@ -149,7 +149,7 @@ public final class ReplicaIndexes {
     }
 
     private void note(Bytes key, long bytes) {
-        if (ReservedKeys.holdsIndexes(0, key)) {
+        if (InternalRecord.INDEXES.is(key)) {
             noteTime();
             isRedefined = true;
             covered = KeyRanges.ALL;

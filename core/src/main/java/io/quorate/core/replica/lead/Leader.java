@@ -25,6 +25,7 @@ import io.quorate.core.replica.lead.pipeline.WriteLimits;
 import io.quorate.core.replica.lead.read.Readers;
 import io.quorate.core.replica.lead.redis.CopyRequests;
 import io.quorate.core.replica.lead.redis.LongRequests;
+import io.quorate.core.replica.lead.redis.MarkerRemoval;
 import io.quorate.core.replica.lead.redis.NotificationSetting;
 import io.quorate.core.replica.lead.redis.RedisAdmission;
 import io.quorate.core.replica.lead.redis.Searches;
@@ -77,6 +78,7 @@ public final class Leader {
     private final ReadOnlyDatabases readOnly;
     private final CopyRequests copies;
     private final Searches searches;
+    private final MarkerRemoval markers;
     private final long barrier;
     private boolean established;
 
@@ -97,6 +99,7 @@ public final class Leader {
         this.readOnly = limits.readOnly;
         this.copies = new CopyRequests(pipeline, worker.memory(), readOnly);
         this.searches = new Searches(pipeline, indexes);
+        this.markers = new MarkerRemoval(pipeline);
         this.transactions = new Transactions(pipeline, limits, worker.transactions(), worker.horizons());
         this.readers = Readers.of(pipeline, worker.memory(), barrier);
         this.httpWrites = new WriteEvaluator(pipeline, limits, quorum.responder);
@@ -312,6 +315,7 @@ public final class Leader {
         components.forEach(LeaderComponent::tick);
         if (isServing) {
             sweeper.tick();
+            markers.tick();
         } else if (established) {
             establishIfReady();
         }

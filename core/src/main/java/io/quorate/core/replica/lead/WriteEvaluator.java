@@ -10,12 +10,16 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteName;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.Key;
 import io.quorate.core.log.Change;
+import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.evaluation.AtomicEvaluation;
@@ -81,9 +85,14 @@ final class WriteEvaluator {
             }
             for (int index = 0; index < request.commands().size(); index++) {
                 Command command = request.commands().get(index);
-                if (damagesReservedKey(command)) {
+                if (damagesInternalRecord(command)) {
                     return refuse(new Outcome.NotApplied(
-                            Problem.BAD_REQUEST, "the key " + command.key() + " is reserved for the Redis protocol"));
+                            Problem.BAD_REQUEST, "the write would damage " + Key.text(command.key())));
+                }
+                if (leader.worker().level() < FeatureLevel.V0_7
+                        && Database.isEscaped(command.key())
+                        && !(command instanceof Command.Get || command instanceof Command.Delete)) {
+                    return refuse(new Outcome.NotApplied(Problem.BAD_REQUEST, Errors.NEW_NAME));
                 }
             }
             if (request.opensSession()) {
@@ -176,12 +185,14 @@ final class WriteEvaluator {
         new Attempt(origin, request, deadlineNanos, transaction).run();
     }
 
-    /** The libraries of functions may be deleted, and an import replaces them with a payload of FUNCTION DUMP. */
-    private boolean damagesReservedKey(Command command) {
-        boolean isFunctions = command.key().equals(ReservedKeys.FUNCTIONS);
+    /** A payload of FUNCTION DUMP may replace the libraries. Only a gateway of release 0.6.0 can name the other records. */
+    private boolean damagesInternalRecord(Command command) {
+        InternalRecord kind = InternalRecord.of(command.key());
+        boolean isFunctions = kind == InternalRecord.FUNCTIONS;
         return (isFunctions
-                        || ReservedKeys.holdsDeliveries(0, command.key())
-                        || ReservedKeys.holdsIndexes(0, command.key()))
+                        || kind == InternalRecord.LEASES
+                        || kind == InternalRecord.ELEMENTS
+                        || kind == InternalRecord.INDEXES)
                 && switch (command) {
                     case Command.Get _, Command.OpenSession _, Command.Clear _ -> false;
                     case Command.Delete _ -> !isFunctions;
@@ -204,8 +215,9 @@ final class WriteEvaluator {
         if (!limits.readOnly.isEmpty()) {
             return attempt.refuse(ReadOnlyDatabases.REJECTION);
         }
-        boolean hasFunctions = leader.owns(ReservedKeys.FUNCTIONS)
-                && attempt.view.read(Space.KEYS, ReservedKeys.FUNCTIONS).isPresent();
+        Bytes functions = InternalRecord.FUNCTIONS.in(Database.SHARDED);
+        boolean hasFunctions = leader.owns(functions)
+                && attempt.view.read(Space.KEYS, functions).isPresent();
         if (attempt.view.hasMisses()) {
             return Next.LOAD;
         }
@@ -213,7 +225,7 @@ final class WriteEvaluator {
             return new Next.AwaitLocks(Claim.toClear());
         }
         openEntry.close();
-        openEntry.add(hasFunctions ? new Change.Clear(ReservedKeys.FUNCTIONS_RANGE.complement()) : new Change.Clear());
+        openEntry.add(hasFunctions ? new Change.Clear(KeyRanges.of(functions).complement()) : new Change.Clear());
         Next next =
                 attempt.logged(PendingWrite.evaluated(attempt.origin, openEntry.revision(), false, Optional.empty()));
         openEntry.close();
@@ -239,7 +251,6 @@ final class WriteEvaluator {
                 && !request.isAtomic()
                 && !openEntry.mayHavePages()
                 && Evaluation.isBlind(request.command())
-                && !Databases.isPrefix(request.key())
                 && !leader.loads().isInFlight(Space.KEYS, request.key())) {
             return appendBlind(attempt);
         }
@@ -314,26 +325,10 @@ final class WriteEvaluator {
                 yield rejected(attempt, outcome);
             }
             case AtomicEvaluation.Accepted(List<Change> changes, List<ItemResult> items) -> {
-                Optional<Outcome> refusal =
-                        AtomicLimit.rejection(request, changes, items).or(() -> removesMarker(before, changes));
+                Optional<Outcome> refusal = AtomicLimit.rejection(request, changes, items);
                 yield refusal.isPresent() ? attempt.refuse(refusal.get()) : append(attempt, before, changes, items);
             }
         };
-    }
-
-    private static Optional<Outcome> removesMarker(Map<Bytes, Record> before, List<Change> changes) {
-        for (Change change : changes) {
-            Bytes key = change.clientKey().orElse(Bytes.EMPTY);
-            if (isLastingMarker(key, before.get(key))
-                    && !(change instanceof Change.Put put && isLastingMarker(key, put.record()))) {
-                return Optional.of(new Outcome.NotApplied(Problem.BAD_REQUEST, Databases.markerStays(key)));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static boolean isLastingMarker(Bytes key, @Nullable Record record) {
-        return record != null && record.expiresMillis() == Record.NEVER && Databases.isMarker(key, record.value());
     }
 
     private Next append(Attempt attempt, Map<Bytes, Record> before, List<Change> changes, List<ItemResult> items) {

@@ -11,12 +11,10 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.limit.KeySample.Candidate;
 import io.quorate.core.replica.lock.Claim;
@@ -37,7 +35,7 @@ import java.util.function.BiConsumer;
  * sample with a scan, and writes keep it current.
  *
  * <p>A Redis command deletes the keys through the gateway, so an eviction is replicated and announced like any write. It also
- * measures them, because the size of a collection is not stored. A scan shows no reserved keys and no unfinished uploads.
+ * measures them, because the size of a collection is not stored. A scan shows no internal records.
  */
 final class Evictor {
     private static final int PAGE_KEYS = 512;
@@ -68,7 +66,7 @@ final class Evictor {
     private final SizeLimit limit;
     private final Bytes prefix;
 
-    /** The next key to examine. The prefix itself is the database's marker. */
+    /** The next key to examine. */
     private Bytes hand;
 
     private boolean isSampled;
@@ -81,8 +79,8 @@ final class Evictor {
         this.limit = database.limit;
         this.order = new EvictionOrder(limit, nowMillis);
         this.sample = new KeySample(limit.maxBytes());
-        this.prefix = Databases.prefix(limit.database());
-        this.hand = prefix.successor();
+        this.prefix = limit.database().prefix();
+        this.hand = prefix;
     }
 
     /** Whether the database has no key that the policy allows to evict. */
@@ -96,10 +94,7 @@ final class Evictor {
     }
 
     void written(Bytes name, Record record, long index) {
-        if (!isCandidate(record)
-                || name.equals(prefix)
-                || ReservedKeys.matches(name)
-                || StagingKeys.isUpload(name, record)) {
+        if (!isCandidate(record) || !Key.isKey(name)) {
             sample.remove(name);
             return;
         }
@@ -136,7 +131,7 @@ final class Evictor {
         if (sample.isDepleted()) {
             sample.reset();
             isSampled = false;
-            hand = prefix.successor();
+            hand = prefix;
         }
         sampleAndPlan(nowMillis);
     }
@@ -148,7 +143,7 @@ final class Evictor {
             plan(nowMillis);
         } else {
             scan((_, next) -> {
-                hand = next.orElse(prefix.successor());
+                hand = next.orElse(prefix);
                 isSampled = next.isEmpty();
                 sampleAndPlan(nowMillis);
             });
@@ -221,7 +216,7 @@ final class Evictor {
             evict(victims, () -> {
                 hand = next.map(from ->
                                 victims.isEmpty() ? sample.skip(from, key -> order.rank(key) <= threshold) : from)
-                        .orElse(prefix.successor());
+                        .orElse(prefix);
                 if (next.isPresent()) {
                     sweep(threshold);
                 } else {

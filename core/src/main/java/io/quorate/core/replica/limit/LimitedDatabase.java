@@ -6,7 +6,6 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.core.message.KeyCounts;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.SpaceUse;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.lock.Locks;
@@ -62,11 +61,6 @@ public final class LimitedDatabase {
     private long waitingSinceMillis;
 
     private long waitingSinceNanos;
-
-    /** The last count of the prefix, which belongs to database 0 while it has no marker. */
-    private long prefixBytes;
-
-    private boolean isMarkedSinceFlush;
 
     // Since the state that was counted.
     private long addedBytes;
@@ -146,7 +140,8 @@ public final class LimitedDatabase {
     }
 
     private boolean isCleaning(long logTimeMillis) {
-        return (mayExpire && cleanup.expedite(logTimeMillis)) || cleanup.hasGarbage(Databases.prefix(limit.database()));
+        return (mayExpire && cleanup.expedite(logTimeMillis))
+                || cleanup.hasGarbage(limit.database().prefix());
     }
 
     public void await(Runnable write) {
@@ -163,12 +158,6 @@ public final class LimitedDatabase {
 
     int waiting() {
         return waiting.size();
-    }
-
-    /** The database takes over what its prefix holds, such as the pages of a large first value. */
-    void marked() {
-        isMarkedSinceFlush = true;
-        countedBytes = prefixBytes;
     }
 
     void used(Bytes key) {
@@ -230,7 +219,6 @@ public final class LimitedDatabase {
             isBusy = true;
             flushedBytes = addedBytes;
             flushedChanges = changes;
-            isMarkedSinceFlush = false;
             flushNanos = context.nanos();
             flush = replica.flush();
         }
@@ -249,13 +237,12 @@ public final class LimitedDatabase {
 
     private void counted(Optional<List<KeyCounts>> counts) {
         Optional<KeyCounts> own = counts.orElse(List.of()).stream()
-                .filter(each -> each.database() == limit.database())
+                .filter(each -> each.database().equals(limit.database()))
                 .findFirst();
         countedNanos = context.nanos();
         isCounted = counts.isPresent();
         isUncountable = counts.isEmpty();
-        prefixBytes = own.map(KeyCounts::bytes).orElse(0L);
-        countedBytes = isMarkedSinceFlush || own.filter(KeyCounts::isMarked).isPresent() ? prefixBytes : 0;
+        countedBytes = own.map(KeyCounts::bytes).orElse(0L);
         mayExpire |= own.filter(each -> each.expiring() > 0).isPresent();
         if (countedBytes <= percent(FULL)) {
             lowestExcessiveBytes = 0;

@@ -8,7 +8,6 @@ import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.UsedKey;
 import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.WorkerContext;
@@ -57,8 +56,8 @@ public final class SizeLimits implements LeaderComponent {
             ofCluster = limits;
             databases.stream().filter(each -> !limits.contains(each.limit)).forEach(replaced::add);
             databases = limits.stream()
-                    .filter(limit -> context.partitioning().orElseThrow().of(Databases.prefix(limit.database()))
-                            == replica.partition)
+                    .filter(limit ->
+                            limit.database().partition(context.partitioning().orElseThrow()) == replica.partition)
                     .map(limit -> databases.stream()
                             .filter(each -> each.limit.equals(limit))
                             .findFirst()
@@ -72,7 +71,7 @@ public final class SizeLimits implements LeaderComponent {
     /** Returns the database of a stored key, a page or a prefix, if it has a limit. */
     public Optional<LimitedDatabase> of(Bytes key) {
         for (LimitedDatabase each : databases()) {
-            if (key.startsWith(Databases.prefix(each.limit.database()))) {
+            if (key.startsWith(each.limit.database().prefix())) {
                 return Optional.of(each);
             }
         }
@@ -103,9 +102,6 @@ public final class SizeLimits implements LeaderComponent {
             switch (change) {
                 case Change.Put put ->
                     of(put.key()).ifPresent(database -> {
-                        if (Databases.isMarker(put.key(), put.record().value())) {
-                            database.marked();
-                        }
                         database.written(put.key(), put.record(), entry.index());
                         database.changed(bytes(put.key(), put.record()));
                     });
@@ -114,7 +110,8 @@ public final class SizeLimits implements LeaderComponent {
                 case Change.DeletePage delete -> of(delete.key()).ifPresent(database -> database.changed(0));
                 case Change.Clear(KeyRanges keys) ->
                     databases.stream()
-                            .filter(database -> keys.overlaps(Databases.prefix(database.limit.database())))
+                            .filter(database ->
+                                    keys.overlaps(database.limit.database().prefix()))
                             .forEach(database -> {
                                 database.evictor.sample.remove(keys);
                                 database.changed(0);

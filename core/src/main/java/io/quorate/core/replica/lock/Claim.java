@@ -2,10 +2,10 @@ package io.quorate.core.replica.lock;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.DeclaredKeys;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.transaction.TransactionRecord;
@@ -82,7 +82,7 @@ public record Claim(Map<Bytes, Mode> keys, Optional<Prefix> prefix, boolean isTr
     }
 
     /** Returns the keys that a long request declares; none if they are too many to be collected on the event loop. */
-    public static Claim declaredBy(CommandEngine commands, AtomicCommand command, int database) {
+    public static Claim declaredBy(CommandEngine commands, AtomicCommand command, Database database) {
         List<Bytes> declared = DeclaredKeys.of(commands, command, database, Budget.MAX_KEYS + 1);
         Map<Bytes, Mode> keys = new LinkedHashMap<>();
         if (declared.size() <= Budget.MAX_KEYS) {
@@ -119,7 +119,7 @@ public record Claim(Map<Bytes, Mode> keys, Optional<Prefix> prefix, boolean isTr
         keyspace.changes()
                 .usedKeys()
                 .forEach(used -> keys.put(used.storedKey(), used.isChanged() ? Mode.EXCLUSIVE : Mode.SHARED));
-        Prefix database = new Prefix(Databases.prefix(keyspace.context().database()), Mode.SHARED);
+        Prefix database = new Prefix(keyspace.context().database().prefix(), Mode.SHARED);
         return new Claim(keys, hasListed ? Optional.of(database) : Optional.empty(), false);
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.core.replica.poll;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.KeyChange;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
@@ -8,12 +7,12 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WatchRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.message.ClientReply;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.response.Origin;
@@ -48,6 +47,7 @@ public final class Watches {
 
     private final class Waiting extends LongPolls.Poll {
         final WatchRequest request;
+        final KeyPrefix prefix;
 
         /** The entry after which the watch started. */
         final long startIndex;
@@ -58,6 +58,7 @@ public final class Watches {
         Waiting(Origin origin, WatchRequest request, long untilNanos, long startIndex) {
             super(origin, untilNanos);
             this.request = request;
+            this.prefix = KeyPrefix.decode(request.prefix());
             this.startIndex = startIndex;
             this.examinedIndex = startIndex;
         }
@@ -73,13 +74,13 @@ public final class Watches {
             long index = examinedIndex;
             while (index < end && bytes < request.maxBytes() && examined < MAX_EXAMINED) {
                 Entry entry = replica.log().entryAt(index + 1);
-                if (context.rules.endsWatches(entry) && clearsAny(entry, request.prefix())) {
+                if (context.rules.endsWatches(entry) && clearsAny(entry, prefix)) {
                     cleared(this, changes, index);
                     return true;
                 }
                 index++;
                 examined += 1 + entry.changes().size();
-                bytes += add(changes, entry, seenItems(request, index), request.prefix());
+                bytes += add(changes, entry, seenItems(request, index), prefix);
             }
             if (changes.isEmpty() && index >= end && mayWait(this, index)) {
                 examinedIndex = index;
@@ -197,9 +198,13 @@ public final class Watches {
         replica.responder().respond(origin, new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail)));
     }
 
-    private static boolean clearsAny(Entry entry, Bytes prefix) {
+    /** A clear removes whole databases. */
+    private static boolean clearsAny(Entry entry, KeyPrefix prefix) {
         return entry.changes().stream()
-                .anyMatch(change -> change instanceof Change.Clear(KeyRanges keys) && keys.overlaps(prefix));
+                .anyMatch(change -> change instanceof Change.Clear(KeyRanges keys)
+                        && (prefix.spansDatabases()
+                                ? keys.overlaps(prefix.stored())
+                                : keys.contains(prefix.stored().successor())));
     }
 
     /**
@@ -233,13 +238,11 @@ public final class Watches {
     }
 
     /** Adds the entry's changes from {@code fromItem} on; returns their bytes. */
-    private long add(List<Found> changes, Entry entry, int fromItem, Bytes prefix) {
+    private long add(List<Found> changes, Entry entry, int fromItem, KeyPrefix prefix) {
         long bytes = 0;
         for (int item = fromItem; item < entry.changes().size(); item++) {
             Change change = entry.changes().get(item);
-            if (change.clientKey()
-                    .filter(key -> key.startsWith(prefix) && !StagingKeys.isInternal(key))
-                    .isPresent()) {
+            if (change.clientKey().filter(prefix::contains).isPresent()) {
                 KeyChange keyChange = toKeyChange(change, entry, item);
                 changes.add(new Found(keyChange, entry.position().revision()));
                 bytes += keyChange.bytes();

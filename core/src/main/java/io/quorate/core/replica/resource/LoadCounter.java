@@ -22,8 +22,8 @@ public final class LoadCounter {
         Count count = counts.computeIfAbsent(partition, _ -> new Count());
         if (request instanceof ClientRequest.Redis(RedisBatch batch)) {
             count.commands += batch.atomicCommands().size();
-            if (batch.database() > 0) {
-                count.databases.set(batch.database());
+            if (!batch.database().isSharded()) {
+                count.databases.set(batch.database().code());
             }
         } else {
             count.commands++;

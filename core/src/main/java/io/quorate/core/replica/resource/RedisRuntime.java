@@ -19,7 +19,7 @@ public record RedisRuntime(Keyspace keyspace, RedisScheduler complex, RedisSched
             RedisBatch request, long nowMillis, KeyspaceEvents events, RedisEnvironment environment) {
         Keyspace.Context last = keyspace.context();
         boolean isSame = last.nowMillis() == nowMillis
-                && last.database() == request.database()
+                && last.database().equals(request.database())
                 && last.maxValueBytes() == request.maxValueBytes()
                 && last.events().equals(events)
                 && last.environment().equals(environment);

@@ -7,10 +7,9 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.redis.Glob;
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.scan.OmittedValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +33,8 @@ final class PageBuilder {
     private static final int RECORD_BYTES = 64;
 
     private final ScanRequest request;
+    private final KeyPrefix prefix;
+    private final Database first;
     private final @Nullable Glob glob;
     private final long logTimeMillis;
     private final List<KeyedRecord> records = new ArrayList<>();
@@ -49,18 +50,21 @@ final class PageBuilder {
     PageBuilder(ScanRequest request, Bytes pattern, long logTimeMillis) {
         this.glob = pattern.isEmpty() ? null : new Glob(pattern);
         this.request = request;
+        this.prefix = new KeyPrefix(request.prefix(), true);
+        this.first = Database.of(request.start());
         this.logTimeMillis = logTimeMillis;
     }
 
     /**
-     * Whether the key belongs to the next page. The marker of a Redis database always starts a page, so that a scan of
-     * database 0 can skip that database.
+     * Whether the key belongs to the next page. An unsharded database always starts a page, so that a scan of the sharded one
+     * can skip it.
      */
     boolean endsBefore(Bytes key, Lookup state) {
-        return isFull()
-                || (state instanceof Lookup.Found(Record record)
-                        && Databases.isMarker(key, record.value())
-                        && !key.equals(request.start()));
+        return isFull() || (state instanceof Lookup.Found && startsDatabase(Database.of(key)));
+    }
+
+    private boolean startsDatabase(Database database) {
+        return !database.isSharded() && !database.equals(first);
     }
 
     private boolean isFull() {
@@ -87,9 +91,8 @@ final class PageBuilder {
         bytesExamined += state instanceof Lookup.Found(Record found) ? bytes(key, found) : key.length();
         if (state instanceof Lookup.Found(Record record)
                 && !record.expiredAt(logTimeMillis)
-                && matches(key)
-                && !StagingKeys.isUpload(key, record)
-                && !ReservedKeys.matches(key)) {
+                && prefix.contains(key)
+                && matches(key)) {
             count++;
             expiresMillis = Math.min(expiresMillis, record.expiresMillis());
             if (request.detail() != ScanDetail.COUNT) {
@@ -100,9 +103,10 @@ final class PageBuilder {
         }
     }
 
+    /** The gateway matches the names of escaped keys. */
     private boolean matches(Bytes key) {
         steps += glob == null ? 0 : glob.maxSteps(key);
-        return glob == null || glob.matches(key);
+        return glob == null || glob.matches(key) || Database.isEscaped(key);
     }
 
     private void add(Bytes key, Record record) {

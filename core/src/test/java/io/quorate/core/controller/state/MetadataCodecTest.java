@@ -31,6 +31,7 @@ import io.quorate.core.controller.state.MetadataRecord.TermsStarted;
 import io.quorate.core.controller.state.MetadataRecord.WorkerRegistered;
 import io.quorate.core.controller.state.MetadataRecord.WorkersDrained;
 import io.quorate.core.controller.state.MetadataRecord.WorkersForgotten;
+import io.quorate.core.key.Database;
 import io.quorate.core.wire.BackupSamples;
 import io.quorate.core.wire.Codec;
 import io.quorate.core.wire.MalformedException;
@@ -357,7 +358,7 @@ class MetadataCodecTest {
                 Stream.of(SizeLimit.Policy.values())
                         .filter(policy -> policy.level() == 7)
                         .sorted(Comparator.comparing(SizeLimit.Policy::label))
-                        .map(policy -> new SizeLimit(1, 200, policy))
+                        .map(policy -> new SizeLimit(new Database(1), 200, policy))
                         .toList());
         MetadataCommand command = new MetadataCommand(
                 8, List.of(new MetadataRecord.LevelRaised(6), new MetadataRecord.RedisConfigured(config)));
@@ -389,8 +390,8 @@ class MetadataCodecTest {
     @Test
     void thePoliciesByModificationAreStoredFromFeatureLevel8() {
         RedisConfig config = RedisConfig.NONE
-                .with(new SizeLimit(1, 200, SizeLimit.Policy.ALLKEYS_LRM))
-                .with(new SizeLimit(2, 200, SizeLimit.Policy.VOLATILE_LRM));
+                .with(new SizeLimit(new Database(1), 200, SizeLimit.Policy.ALLKEYS_LRM))
+                .with(new SizeLimit(new Database(2), 200, SizeLimit.Policy.VOLATILE_LRM));
         MetadataCommand command = new MetadataCommand(8, List.of(new MetadataRecord.RedisConfigured(config)));
 
         assertThat(command.records().getFirst().level()).isEqualTo(8);

@@ -117,6 +117,7 @@ public final class HeartbeatCache {
                 before.partitioner(),
                 Optional.empty(),
                 false,
+                Optional.empty(),
                 before.controller());
     }
 }

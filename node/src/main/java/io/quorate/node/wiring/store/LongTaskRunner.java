@@ -2,6 +2,9 @@ package io.quorate.node.wiring.store;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
@@ -9,7 +12,6 @@ import io.quorate.core.port.StoreView;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisEnvironment;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.worker.WorkerCore;
@@ -134,7 +136,7 @@ public final class LongTaskRunner {
             };
             try {
                 // Only a replica that is read outside of a snapshot caches its records (ADR 123).
-                store.readCached(query.partition(), Space.KEYS, ReservedKeys.INDEXES);
+                store.readCached(query.partition(), Space.KEYS, InternalRecord.INDEXES.in(Database.SHARDED));
                 query.task().run(run);
             } catch (CorruptionException corruption) {
                 onCorruption.accept(corruption);
@@ -325,12 +327,17 @@ public final class LongTaskRunner {
         }
 
         @Override
-        public Optional<Bytes> scanPosition(int database, long cursor) {
+        public Numbering numbering() {
+            return onLoop.numbering();
+        }
+
+        @Override
+        public Optional<Bytes> scanPosition(Database database, long cursor) {
             return askEventLoop(() -> onLoop.scanPosition(database, cursor), Optional.empty());
         }
 
         @Override
-        public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
+        public Optional<Long> scanCursor(Database database, long previous, Optional<Bytes> next) {
             return askEventLoop(() -> onLoop.scanCursor(database, previous, next), Optional.empty());
         }
 

@@ -1,12 +1,12 @@
 package io.quorate.node.wiring.store;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.node.config.RedisBehavior;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The cluster's Redis settings with the overrides of one worker. Its event loop updates them, and any thread may read them. */
 public final class WorkerRedisConfig {
@@ -16,33 +16,53 @@ public final class WorkerRedisConfig {
     private volatile List<SizeLimit> sizeLimits = List.of();
     private volatile boolean isKnown;
     private volatile boolean wantsProfile;
+    private volatile Optional<Integer> wantedDatabase;
 
     public WorkerRedisConfig(RedisBehavior own) {
         this.own = own;
         this.wantsProfile = own.wantsProfile();
-        this.effective = override(RedisConfig.NONE, own);
+        this.wantedDatabase = own.database();
+        this.effective = override(RedisConfig.NONE);
     }
 
-    private static RedisConfig override(RedisConfig stored, RedisBehavior own) {
+    private RedisConfig override(RedisConfig stored) {
         return stored.with(
-                own.database(), own.redeliver().isEmpty() ? Optional.empty() : Optional.of(false), own.allowsFlush());
+                wantedDatabase, own.redeliver().isEmpty() ? Optional.empty() : Optional.of(false), own.allowsFlush());
     }
 
-    /** Takes the settings from a controller's response; returns whether that changes the mapping of database 0. */
-    public boolean update(RedisConfig stored) {
+    /**
+     * Takes the settings from a controller's response; returns whether that changes the numbering or what the worker waits for. A
+     * controller of release 0.6.0 does not record REDIS_DATABASE, so the worker applies its own until level 8.
+     */
+    public boolean update(RedisConfig stored, int level) {
         RedisConfig before = effective;
-        RedisConfig next = override(stored, own);
+        Optional<Integer> wantedBefore = wantedDatabase;
+        wantedDatabase = wantedBefore.filter(wanted -> wanted != stored.database());
+        RedisConfig next = override(stored);
         if (!next.equals(before)) {
             effective = next;
-            sizeLimits = List.copyOf(IntStream.range(1, Databases.COUNT)
-                    .mapToObj(next::limitOf)
+            sizeLimits = List.copyOf(Database.UNSHARDED.stream()
+                    .map(next::limitOf)
                     .filter(limit -> limit.maxBytes() > 0)
                     .toList());
         }
-        if (stored.profile() || !wantsProfile) {
+        if ((stored.profile() || !wantsProfile) && (wantedDatabase.isEmpty() || level < FeatureLevel.V0_7)) {
             isKnown = true;
         }
-        return next.database() != before.database();
+        return next.database() != before.database() || !wantedDatabase.equals(wantedBefore);
+    }
+
+    /** The worker's REDIS_DATABASE, until the cluster has recorded or refused it. */
+    public Optional<Integer> wantedDatabase() {
+        return wantedDatabase;
+    }
+
+    public void forgoDatabase() {
+        wantedDatabase = Optional.empty();
+    }
+
+    public int advertisedDatabase() {
+        return own.database().orElse(effective.database());
     }
 
     public RedisConfig current() {

@@ -6,8 +6,9 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.log.Space;
-import io.quorate.core.log.SystemKeys;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.KeyValueStore;
@@ -118,12 +119,12 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     }
 
     @Override
-    public Optional<Bytes> scanPosition(int database, long cursor) {
+    public Optional<Bytes> scanPosition(Database database, long cursor) {
         return shared.cursors().find(database, cursor).map(Position::from);
     }
 
     @Override
-    public Optional<Long> scanCursor(int database, long previous, Optional<Bytes> next) {
+    public Optional<Long> scanCursor(Database database, long previous, Optional<Bytes> next) {
         return Optional.of(shared.cursors()
                 .advance(database, previous, next.map(key -> new Position(0, key, (short) 0))));
     }
@@ -207,15 +208,21 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     }
 
     @Override
-    public boolean storesReadOnly(int partition) {
-        return readNow(partition, Space.SYSTEM, SystemKeys.READ_ONLY)
+    public boolean mayStore(int partition, Space space, Bytes key) {
+        return readNow(partition, space, key)
                 .map(stored -> stored.record().isPresent())
                 .orElse(true);
     }
 
     @Override
-    public void readOnly(int partition, List<Integer> databases) {
-        shared.migrations().readOnly(partition, databases);
+    public void readOnly(int partition, List<Database> databases) {
+        shared.migrations()
+                .readOnly(partition, databases.stream().map(numbering()::number).toList());
+    }
+
+    @Override
+    public Numbering numbering() {
+        return config.current().numbering();
     }
 
     /**

@@ -126,11 +126,7 @@ final class ClientServers {
         RedisPorts ports = options.config().redisPorts();
         RedisBehavior behavior = options.config().redis();
         DiscoverySettings discovery = new DiscoverySettings(
-                ports.discovery(),
-                ports.masters(),
-                () -> service.redisConfig().database(),
-                ports.sentinelAuth(),
-                ports.sentinelUser());
+                ports.discovery(), ports.masters(), service::numbering, ports.sentinelAuth(), ports.sentinelUser());
         return new RedisSettings(
                 options.network().host(),
                 ports.first().orElse(0),

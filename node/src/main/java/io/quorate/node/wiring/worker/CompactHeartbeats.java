@@ -65,6 +65,7 @@ public final class CompactHeartbeats {
                 || heartbeat.draining()
                 || heartbeat.diskLow()
                 || heartbeat.awaitsProfile()
+                || heartbeat.wantedDatabase().isPresent()
                 || heartbeat.health().isPresent()
                 || !heartbeat.reports().isEmpty()
                 || !heartbeat.unreachable().isEmpty()

@@ -188,6 +188,7 @@ final class HeartbeatSender {
                 && !warned
                 && !health.draining
                 && !health.redis.awaitsProfile()
+                && health.redis.wantedDatabase().isEmpty()
                 && unreachable.isEmpty()
                 && stalled.isEmpty();
         long quietMillis = schedule.sent(loop.core(), idle, loop.now());
@@ -200,8 +201,7 @@ final class HeartbeatSender {
                 self.cluster(),
                 self.disk(),
                 self.incarnation(),
-                address.withRedis(
-                        address.redis().withDatabase(health.redis.current().database())),
+                address.withRedis(address.redis().withDatabase(health.redis.advertisedDatabase())),
                 options.config().zone(),
                 health.draining,
                 options.config().writeQuorum(),
@@ -222,6 +222,7 @@ final class HeartbeatSender {
                 options.common().partitioner(),
                 health.monitor.takeReport(!reports.isEmpty()),
                 health.redis.awaitsProfile(),
+                health.redis.wantedDatabase(),
                 ownController());
     }
 
@@ -291,6 +292,11 @@ final class HeartbeatSender {
             LOG.warn("{} The worker continues without the profile; unset REDIS_PROFILE.", rejection.detail());
             health.redis.forgoProfile();
             resend = true;
+        } else if (rejection.detail().startsWith(HeartbeatResponse.Rejected.DATABASE_REFUSED)) {
+            LOG.warn(
+                    "{} The worker uses the cluster's value, until all are started with this one.", rejection.detail());
+            health.redis.forgoDatabase();
+            resend = true;
         } else if (rejection.kind() == HeartbeatResponse.Rejected.Kind.OTHER_CLUSTER
                 && disk.identity().confirmed() == disk.identity().incarnation()) {
             // The worker's own controller has accepted it since it started, and may return.
@@ -323,7 +329,7 @@ final class HeartbeatSender {
                     controller);
             warned = false;
         }
-        if (health.redis.update(ack.redis())) {
+        if (health.redis.update(ack.redis(), ack.level())) {
             // Only a full heartbeat advertises the mapping.
             full = true;
             resend = true;

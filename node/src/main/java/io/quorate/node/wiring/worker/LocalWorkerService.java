@@ -17,6 +17,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.MetadataLog.Activity;
+import io.quorate.core.key.Database;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -272,7 +273,7 @@ final class LocalWorkerService implements WorkerService {
         }
         CountRequests.send(
                 IntStream.range(0, map().partitions())
-                        .mapToObj(partition -> new ClientRequest.Count(partition, 0, false))
+                        .mapToObj(partition -> new ClientRequest.Count(partition, Database.SHARDED, false))
                         .toList(),
                 (request, done) -> loop.request("", request, COUNT_TIMEOUT_MILLIS, done),
                 replies -> callback.accept(replies.counts()));
@@ -337,6 +338,8 @@ final class LocalWorkerService implements WorkerService {
         }
         if (health.redis.awaitsProfile()) {
             checks.put("cluster has the Redis profile", false);
+        } else if (!health.redis.isKnown() && health.redis.wantedDatabase().isPresent()) {
+            checks.put("cluster has this node's REDIS_DATABASE", false);
         }
         if (access.gate().isLoading()) {
             checks.put(Gate.CHECK, false);

@@ -3,6 +3,7 @@ package io.quorate.core.worker.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.RedisBatch;
@@ -26,7 +27,7 @@ class InFlightLimiterTest {
     }
 
     private static GatewayRequest request(Arguments command) {
-        var batch = new RedisBatch(0, 1, 1, 1 << 20, true, List.of(command));
+        var batch = new RedisBatch(0, 1, new Database(1), 1 << 20, true, List.of(command));
         return new GatewayRequest(1, new ClientRequest.Redis(batch), 0, 0);
     }
 }

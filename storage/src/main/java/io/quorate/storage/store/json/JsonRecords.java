@@ -7,6 +7,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.core.collection.CollectionType;
+import io.quorate.core.key.Key;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.platform.text.JsonDocuments;
 import io.quorate.platform.text.MalformedJsonException;
@@ -96,7 +97,7 @@ final class JsonRecords {
         Bytes content = Bytes.wrap((WRITER.writeValueAsString(file) + "\n").getBytes(StandardCharsets.UTF_8));
         if (content.length() > MAX_FILE_BYTES) {
             throw new IllegalArgumentException(
-                    "the file for key " + key + " is too large: " + content.length() + " bytes");
+                    "the file for key " + Key.text(key) + " is too large: " + content.length() + " bytes");
         }
         return content;
     }
@@ -160,8 +161,8 @@ final class JsonRecords {
         if (!JsonNames.isHashed(name)) {
             Bytes key = JsonNames.decodeForeign(name);
             if (declared != null && !declared.equals(key)) {
-                throw new MalformedException(
-                        "the file name encodes key " + key + ", but the file contains key " + declared);
+                throw new MalformedException("the file name encodes key " + Key.text(key)
+                        + ", but the file contains key " + Key.text(declared));
             }
             return key;
         }

@@ -1,19 +1,19 @@
 package io.quorate.storage.store.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.KeyTally;
 import io.quorate.core.port.StoredChange;
-import io.quorate.core.redis.Databases;
 import io.quorate.storage.store.ReplicaState;
 import io.quorate.storage.store.cache.CachedReplica;
 import io.quorate.storage.store.rocksdb.layout.DataKeys;
 import io.quorate.storage.store.rocksdb.layout.RocksFamily;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +29,7 @@ final class CountChange {
     private final ReplicaState state;
     private final CachedReplica cached;
     private final KeyRanges cleared;
-    private final BitSet clearedDatabases = new BitSet();
+    private final Set<Database> clearedDatabases = new TreeSet<>();
     private final boolean isCompact;
     private final KeyTally difference;
     private final List<Bytes> dropped = new ArrayList<>();
@@ -55,14 +55,14 @@ final class CountChange {
     }
 
     private void countSurvivors() {
-        IntStream.range(1, Databases.COUNT)
-                .filter(each -> cleared.overlaps(Databases.prefix(each)))
-                .forEach(clearedDatabases::set);
+        Database.UNSHARDED.stream()
+                .filter(each -> cleared.overlaps(each.prefix()))
+                .forEach(clearedDatabases::add);
         KeyRanges prefixed = prefixes(clearedDatabases.stream());
         KeyRanges untouched = prefixed.complement();
         if (!prefixed.union(cleared).equals(prefixed)) {
-            clearedDatabases.set(0);
-            untouched = prefixes(IntStream.range(1, Databases.COUNT).filter(each -> !clearedDatabases.get(each)));
+            clearedDatabases.add(Database.SHARDED);
+            untouched = prefixes(Database.UNSHARDED.stream().filter(each -> !clearedDatabases.contains(each)));
         }
         KeyRanges survivors = untouched.union(cleared).complement();
         try (CountWalk walk = new CountWalk(database, state, isCompact, COUNTED_SPACES, survivors, 1)) {
@@ -70,12 +70,8 @@ final class CountChange {
         }
     }
 
-    private static KeyRanges prefixes(IntStream databases) {
-        return new KeyRanges(databases
-                .boxed()
-                .flatMap(each -> Stream.of(Databases.prefix(each), Databases.end(each)))
-                .sorted()
-                .toList());
+    private static KeyRanges prefixes(Stream<Database> databases) {
+        return KeyRanges.withPrefixes(databases.map(Database::prefix).toList());
     }
 
     private void add(StoredChange change, KeyReadAhead stored) {
@@ -96,7 +92,7 @@ final class CountChange {
     }
 
     /** The databases whose earlier counts are void. */
-    BitSet clearedDatabases() {
+    Set<Database> clearedDatabases() {
         return clearedDatabases;
     }
 
@@ -106,7 +102,7 @@ final class CountChange {
     }
 
     void applyTo(KeyTally counts) {
-        counts.reset(clearedDatabases::get);
+        counts.reset(clearedDatabases);
         counts.add(difference);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.storage.store.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
@@ -16,10 +17,11 @@ import io.quorate.storage.store.Shrinkage;
 import io.quorate.storage.store.rocksdb.layout.MetaKeys;
 import io.quorate.storage.store.rocksdb.layout.RocksFamily;
 import java.io.UncheckedIOException;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -50,7 +52,7 @@ final class RocksCounts implements AutoCloseable {
     private static final int MAX_WALKS_FOR_RECOUNT = 2;
 
     /** @param voided the databases that have been cleared since the walk began */
-    private record PendingWalk(CountWalk walk, boolean isRecount, BitSet voided) {}
+    private record PendingWalk(CountWalk walk, boolean isRecount, Set<Database> voided) {}
 
     /** The counts of one state of a replica. Guarded by the partition lock. */
     private static final class Counted {
@@ -128,7 +130,7 @@ final class RocksCounts implements AutoCloseable {
 
     private void apply(Counted counted, CountChange change) {
         change.applyTo(counted.sums);
-        counted.walks.forEach(pending -> pending.voided().or(change.clearedDatabases()));
+        counted.walks.forEach(pending -> pending.voided().addAll(change.clearedDatabases()));
         for (Bytes id : change.dropped()) {
             KeyRanges pages = new KeyRanges(List.of(id, PageKeys.end(id)));
             start(
@@ -235,7 +237,7 @@ final class RocksCounts implements AutoCloseable {
 
     /** A walk that ends with its first step never leaves the calling thread. */
     private void start(Counted counted, CountWalk walk, boolean isRecount) {
-        PendingWalk pending = new PendingWalk(walk, isRecount, new BitSet());
+        PendingWalk pending = new PendingWalk(walk, isRecount, new TreeSet<>());
         counted.walks.add(pending);
         if (!step(counted, walk) || backgroundWalks.get() >= MAX_WALKS) {
             finish(counted, pending);
@@ -284,7 +286,7 @@ final class RocksCounts implements AutoCloseable {
         try (CountWalk walk = pending.walk()) {
             reading(counted, () -> {
                 KeyTally sums = walk.finish();
-                sums.reset(pending.voided()::get);
+                sums.reset(pending.voided());
                 counted.sums.add(sums);
             });
         } finally {

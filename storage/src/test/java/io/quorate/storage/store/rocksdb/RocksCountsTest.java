@@ -16,14 +16,14 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.KeyTally;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoredChange;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.storage.store.KeyCountsV1;
@@ -55,7 +55,7 @@ class RocksCountsTest {
     private static final int MANY = 3_000;
 
     private static final List<String> PREFIXES = List.of("", "{redis:1}", "{redis:10}");
-    private static final Record MARKER = record(1, "").withValue(Databases.MARKER);
+    private static final Record MARKER = record(1, "").withValue(InternalRecord.MARKER_VALUE);
 
     @TempDir
     Path directory;
@@ -136,9 +136,9 @@ class RocksCountsTest {
 
         assertThat(counts())
                 .contains(List.of(
-                        new KeyCounts(0, 2, 1, bytes[0] + bytes[1] + bytes[2], false),
-                        new KeyCounts(1, 1, 0, bytes[3] + bytes[4] + bytes[5], true),
-                        new KeyCounts(2, 1, 0, bytes[6], false)));
+                        new KeyCounts(Database.SHARDED, 2, 1, bytes[0] + bytes[1] + bytes[2], false),
+                        new KeyCounts(new Database(1), 1, 0, bytes[3] + bytes[4] + bytes[5], true),
+                        new KeyCounts(new Database(2), 1, 0, bytes[6], false)));
     }
 
     @Test
@@ -173,11 +173,13 @@ class RocksCountsTest {
     }
 
     private static KeyRanges randomClear(Random random) {
-        KeyRanges database = new KeyRanges(List.of(Databases.prefix(1), Databases.end(1)));
+        KeyRanges database = new KeyRanges(List.of(new Database(1).prefix(), new Database(1).end()));
         return switch (random.nextInt(30)) {
             case 0 -> KeyRanges.ALL;
-            case 1 -> new KeyRanges(List.of(Databases.prefix(1).successor(), Databases.end(1)));
-            case 2 -> database.union(ReservedKeys.FUNCTIONS_RANGE).complement();
+            case 1 -> new KeyRanges(List.of(new Database(1).prefix().successor(), new Database(1).end()));
+            case 2 ->
+                database.union(KeyRanges.of(InternalRecord.FUNCTIONS.in(Database.SHARDED)))
+                        .complement();
             case 3 -> new KeyRanges(List.of(key("3"), key("{redis:1}3")));
             default -> KeyRanges.NONE;
         };
@@ -300,7 +302,7 @@ class RocksCountsTest {
     @Test
     void theStoredRecordHasGoldenBytesAndDescribesOneState() {
         ReplicaState state = new ReplicaState(meta(0, 1, 9), 4);
-        List<KeyCounts> counts = List.of(new KeyCounts(1, 300, 5, 7, true));
+        List<KeyCounts> counts = List.of(new KeyCounts(new Database(1), 300, 5, 7, true));
         Bytes encoded = KeyCountsV1.encode(state, false, counts);
 
         assertThat(HexFormat.of().formatHex(encoded.toArray())).isEqualTo("010402090101ac0205070123be5a7a");

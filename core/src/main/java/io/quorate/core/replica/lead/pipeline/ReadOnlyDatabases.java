@@ -4,10 +4,10 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.Reply;
@@ -16,6 +16,8 @@ import io.quorate.core.replica.table.Lookup;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +31,7 @@ public final class ReadOnlyDatabases implements LeaderComponent {
     public static final Outcome.NotApplied REJECTION = new Outcome.NotApplied(Problem.FORBIDDEN, DETAIL);
 
     private final LeaderContext leader;
-    private final BitSet databases = new BitSet();
+    private final Set<Database> databases = new TreeSet<>();
 
     ReadOnlyDatabases(LeaderContext leader) {
         this.leader = leader;
@@ -38,50 +40,50 @@ public final class ReadOnlyDatabases implements LeaderComponent {
     /** Whether earlier leaders may have left a record. Most partitions have none, and need not wait for a load. */
     public boolean mayBeStored() {
         return leader.openEntry().lookup(Space.SYSTEM, SystemKeys.READ_ONLY) instanceof Lookup.Found
-                || leader.worker().redis().storesReadOnly(leader.replica().partition);
+                || leader.worker().redis().mayStore(leader.replica().partition, Space.SYSTEM, SystemKeys.READ_ONLY);
     }
 
     public void inherit(Optional<Record> stored) {
-        stored.ifPresent(
-                record -> databases.or(BitSet.valueOf(record.value().bytes().toArray())));
-        report(databases);
+        stored.ifPresent(record -> BitSet.valueOf(record.value().bytes().toArray()).stream()
+                .forEach(code -> databases.add(new Database(code))));
+        report();
     }
 
     public boolean isEmpty() {
         return databases.isEmpty();
     }
 
-    public boolean has(int database) {
-        return databases.get(database);
+    public boolean has(Database database) {
+        return databases.contains(database);
     }
 
     /** Whether a write of these stored keys is refused. */
     public boolean refuses(Stream<Bytes> keys) {
-        return keys.anyMatch(key -> has(Databases.of(key)));
+        return keys.anyMatch(key -> has(Database.of(key)));
     }
 
-    public boolean refuses(AtomicCommand command, BitSet changed) {
-        return databases.intersects(changed) && !InternalCommands.isMaintenance(command);
+    public boolean refuses(AtomicCommand command, Set<Database> changed) {
+        return changed.stream().anyMatch(this::has) && !InternalCommands.isMaintenance(command);
     }
 
     /** Logs the change. An earlier write that holds its locks may still take effect after it. */
-    public void set(List<Integer> changed, boolean isReadOnly) {
+    public void set(List<Database> changed, boolean isReadOnly) {
         if (changed.stream().anyMatch(database -> has(database) != isReadOnly)) {
-            changed.forEach(database -> databases.set(database, isReadOnly));
+            changed.forEach(isReadOnly ? databases::add : databases::remove);
+            BitSet bits = new BitSet();
+            databases.forEach(database -> bits.set(database.code()));
             leader.openEntry().makeRoomFor(List.of(), Optional.of(SystemKeys.READ_ONLY));
-            leader.openEntry().putSystem(SystemKeys.READ_ONLY, Bytes.wrap(databases.toByteArray()), Record.NEVER);
-            report(databases);
+            leader.openEntry().putSystem(SystemKeys.READ_ONLY, Bytes.wrap(bits.toByteArray()), Record.NEVER);
+            report();
         }
     }
 
-    private void report(BitSet current) {
-        leader.worker()
-                .redis()
-                .readOnly(leader.replica().partition, current.stream().boxed().toList());
+    private void report() {
+        leader.worker().redis().readOnly(leader.replica().partition, List.copyOf(databases));
     }
 
     @Override
     public void stepDown() {
-        report(new BitSet());
+        leader.worker().redis().readOnly(leader.replica().partition, List.of());
     }
 }

@@ -10,7 +10,6 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.PartitionView;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.replica.context.WorkerContext;
@@ -154,20 +153,6 @@ public final class RequestView implements PartitionView {
     public Optional<Bytes> collectionPage(Bytes pageKey) {
         return (remote.hasPage(pageKey) ? remote.page(pageKey) : read(Space.PAGES, pageKey))
                 .map(record -> record.value().bytes());
-    }
-
-    @Override
-    public boolean isMarked(int database) {
-        Bytes key = Databases.prefix(database);
-        if (isUnknown(key)) {
-            return false;
-        }
-        return openEntry.markers().contains(key)
-                || (read(Space.KEYS, key)
-                                .filter(record -> record.expiresMillis() == Record.NEVER)
-                                .filter(record -> Databases.isMarker(key, record.value()))
-                                .isPresent()
-                        && openEntry.markers().add(key));
     }
 
     @Override

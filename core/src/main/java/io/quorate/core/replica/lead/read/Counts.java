@@ -3,10 +3,10 @@ package io.quorate.core.replica.lead.read;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.KeyCounts;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.response.Origin;
@@ -59,7 +59,7 @@ public final class Counts {
         }
         leader.lease().renew();
         if (request.awaitsLocks()) {
-            reads.afterTransactions(Claim.toList(Databases.prefix(request.database())), count, () -> read(count));
+            reads.afterTransactions(Claim.toList(request.database().prefix()), count, () -> read(count));
         } else {
             read(count);
         }
@@ -94,9 +94,9 @@ public final class Counts {
             count.notLeader();
             return;
         }
-        int database = count.request.database();
+        Database database = count.request.database();
         Optional<List<KeyCounts>> requested = counts.map(all -> all.stream()
-                .filter(each -> database == 0 || each.database() == database)
+                .filter(each -> database.isSharded() || each.database().equals(database))
                 .toList());
         count.confirm(() -> count.respond(new ClientReply.Counted(requested, applied)));
     }

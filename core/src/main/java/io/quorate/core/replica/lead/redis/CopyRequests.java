@@ -3,10 +3,10 @@ package io.quorate.core.replica.lead.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Change;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.replica.copy.ChangedKeys;
@@ -57,7 +57,7 @@ public final class CopyRequests {
                 reply(
                         request,
                         changes.after(
-                                Databases.of(command.at(1)),
+                                Database.of(command.at(1)),
                                 Revision.parse(command.keyword(2)).orElse(Revision.NONE)));
             case CopyCommandsV1.SNAPSHOT -> openSnapshot(request, command);
             default -> setReadOnly(request, command, waiters);
@@ -83,7 +83,7 @@ public final class CopyRequests {
         }
         List<Bytes> keys = Stream.concat(Stream.of(command.at(1)), command.from(3).stream())
                 .toList();
-        readOnly.set(keys.stream().map(Databases::of).toList(), !mode.equals("OFF"));
+        readOnly.set(keys.stream().map(Database::of).toList(), !mode.equals("OFF"));
         leader.commits().await(leader.openEntry().lastAssignedIndex(), waiters::wakeAll);
         if (!mode.equals(CopyCommandsV1.NO_WAIT)) {
             return replyAtCommit(request, Reply.OK);
@@ -91,7 +91,8 @@ public final class CopyRequests {
         return replyAtCommit(
                 request,
                 new Reply.Array(keys.stream()
-                        .filter(key -> leader.locks().blocks(Claim.toList(Databases.prefix(Databases.of(key)))))
+                        .filter(key -> leader.locks()
+                                .blocks(Claim.toList(Database.of(key).prefix())))
                         .<Reply>map(key -> new Reply.Bulk(key.compact()))
                         .toList()));
     }

@@ -9,7 +9,6 @@ import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
@@ -163,8 +162,7 @@ public final class LongRequests implements LeaderComponent {
     }
 
     private static Claim withListing(Claim claim, RedisBatch batch) {
-        return new Claim(
-                claim.keys(), Claim.toList(Databases.prefix(batch.database())).prefix(), claim.isTransaction());
+        return new Claim(claim.keys(), Claim.toList(batch.database().prefix()).prefix(), claim.isTransaction());
     }
 
     private Claim declaredBy(RedisBatch batch) {
@@ -176,7 +174,7 @@ public final class LongRequests implements LeaderComponent {
      * would never let that happen.
      */
     private boolean wouldOvertakeListing(Origin origin, RedisBatch batch) {
-        Bytes database = Databases.prefix(batch.database());
+        Bytes database = batch.database().prefix();
         return batch.writes()
                 && Stream.concat(leader.locks().wantedPrefixes(), locks.prefixesWantedBefore(origin))
                         .map(Claim.Prefix::start)
@@ -341,8 +339,8 @@ public final class LongRequests implements LeaderComponent {
         }
         // A command that changes two databases moves a key out of the selected one.
         if (result.databases().stream()
-                        .filter(database -> result.databases().cardinality() == 1 || database != batch.database())
-                        .mapToObj(database -> limits.sizes.of(Databases.prefix(database)))
+                        .filter(database -> result.databases().size() == 1 || !database.equals(batch.database()))
+                        .map(database -> limits.sizes.of(database.prefix()))
                         .flatMap(Optional::stream)
                         .anyMatch(database -> database.refuses(result.spaceUse()))
                 && !InternalCommands.continuesUpload(command)) {

@@ -23,7 +23,6 @@ import io.quorate.core.replica.state.Replica;
 import io.quorate.core.transaction.TransactionPlan;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -138,8 +137,8 @@ public final class RedisAdmission {
                 programs,
                 plan == null ? isOwn : plan::hasPartitionOf,
                 request.scripts().isEmpty()
-                        ? OptionalInt.empty()
-                        : request.scripts().getFirst().firstDatabase());
+                        ? Optional.empty()
+                        : request.scripts().getFirst().numbering());
         Transaction transaction =
                 plan == null ? null : shared.coordinator().newTransaction(plan, deadlineNanos, Budget.MAX_READ_BYTES);
         return Optional.of(new RedisEvaluator(shared, origin, request, deadlineNanos, scope, transaction, scheduler));

@@ -3,11 +3,11 @@ package io.quorate.core.replica.lead.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.DeclaredKeys;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
@@ -278,7 +278,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     /** Logs a command that has run, if there is room for it. */
     private Optional<Next> accept(Done done, RedisBatchLog log) {
         WriteLimits limits = shared.limits();
-        int database = request.database();
+        Database database = request.database();
         if (!limits.readOnly.isEmpty()
                 && (limits.readOnly.refuses(running, done.changes().databases(database))
                         || (waiter != null && request.writes() && limits.readOnly.has(database)))) {
@@ -312,7 +312,8 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     }
 
     private Next runLong(RedisBatchLog log) {
-        Optional<LimitedDatabase> limited = shared.limits().sizes.of(Databases.prefix(request.database()));
+        Optional<LimitedDatabase> limited =
+                shared.limits().sizes.of(request.database().prefix());
         if (request.writes()
                 && limited.isPresent()
                 && (limited.get().delays(SpaceUse.ADDS) || WriteLimits.awaitsCount(this, limited.get()))) {
@@ -325,11 +326,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     /** Returns the first command of a request, in a form that can run off the event loop. */
     private LongRequests.Request detached(RedisBatchLog log, KeyspaceEvents published) {
         var reach = new CommandEngine.Scope(
-                scope.user(),
-                scope.permissions(),
-                scope.programs(),
-                leader.ownsOnAnotherThread(),
-                scope.firstDatabase());
+                scope.user(), scope.permissions(), scope.programs(), leader.ownsOnAnotherThread(), scope.numbering());
         var input = new LongEvaluation.Input(
                 context.commands, request, reach, published, misdirected().orElseThrow(), context.level());
         return new LongRequests.Request(this, input, log, () -> finish(log));
@@ -447,7 +444,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     @Override
     protected void reject(Problem problem, String detail) {
         boolean isTooWide = transaction != null
-                && request.database() == 0
+                && request.database().isSharded()
                 && transaction.plan().excess().isPresent();
         leader.replica()
                 .reply(

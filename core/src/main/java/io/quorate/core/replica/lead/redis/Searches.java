@@ -2,16 +2,16 @@ package io.quorate.core.replica.lead.redis;
 
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.ChangeSet;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;
@@ -163,14 +163,13 @@ public final class Searches implements LeaderComponent {
     }
 
     /** Whether a database may have an index. If not, a query is an ordinary command, which fails. */
-    boolean mayHaveIndex(int database, RequestView view) {
-        if (database > 0
+    boolean mayHaveIndex(Database database, RequestView view) {
+        if (!database.isSharded()
                 && !indexes.isActive()
-                && view.read(Space.KEYS, Databases.stored(database, ReservedKeys.INDEXES))
-                        .isPresent()) {
+                && view.read(Space.KEYS, InternalRecord.INDEXES.in(database)).isPresent()) {
             indexes.compareAll();
         }
-        return database > 0 && indexes.isActive();
+        return !database.isSharded() && indexes.isActive();
     }
 
     /**
@@ -258,7 +257,7 @@ public final class Searches implements LeaderComponent {
         isTurnOfGroup = false;
         long nowMillis = leader.openEntry().logTimeMillis();
         for (Search search : take(queued)) {
-            Claim claim = Claim.toList(Databases.prefix(search.request.batch().database()));
+            Claim claim = Claim.toList(search.request.batch().database().prefix());
             if (!leader.locks().isEmpty()
                     && leader.locks().blocks(claim)
                     && context.rules.enforces(Rule.SEARCH_AWAITS_LOCKS)) {

@@ -6,12 +6,12 @@ import io.quorate.api.Value;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Change;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.CommandEngine;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
@@ -33,7 +33,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -160,7 +159,7 @@ public final class Waiters implements LeaderComponent {
         context.wakeBy(waiter.expiresNanos);
         waiters.put(waiter.client, waiter);
         for (Bytes key : new LinkedHashSet<>(command.keys())) {
-            var queueKey = new QueueKey(Databases.stored(request.database(), key), command.type());
+            var queueKey = new QueueKey(request.database().stored(key), command.type());
             Queue queue = queues.computeIfAbsent(queueKey, Queue::new);
             queue.size++;
             queue.sleeping.add(waiter);
@@ -178,7 +177,7 @@ public final class Waiters implements LeaderComponent {
     }
 
     /** Whether a blocking command that is no attempt would take what a waiter is queued for. */
-    boolean precede(int database, AtomicCommand next) {
+    boolean precede(Database database, AtomicCommand next) {
         if (queues.isEmpty() || !(next instanceof Arguments arguments)) {
             return false;
         }
@@ -186,8 +185,8 @@ public final class Waiters implements LeaderComponent {
                 .blocking(arguments)
                 .filter(command -> command.type() != CollectionType.STREAM
                         && command.keys().stream()
-                                .anyMatch(key -> queues.containsKey(
-                                        new QueueKey(Databases.stored(database, key), command.type()))))
+                                .anyMatch(
+                                        key -> queues.containsKey(new QueueKey(database.stored(key), command.type()))))
                 .isPresent();
     }
 
@@ -417,7 +416,7 @@ public final class Waiters implements LeaderComponent {
         Reply reply = runner.run(
                 request.command(),
                 new CommandEngine.Scope(
-                        user, context.redis().permissions(user), Map.of(), leader::owns, OptionalInt.empty()));
+                        user, context.redis().permissions(user), Map.of(), leader::owns, Optional.empty()));
         scheduler.charge(runner.work());
         return !BlockingCommand.isNullReply(reply)
                 || discarded.changes().pages().hasMissed();
