@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.ChannelPipeline;
 import io.quorate.api.Bytes;
+import io.quorate.api.Revision;
+import io.quorate.api.Value;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Authorizer;
@@ -20,6 +22,8 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.WorkerService;
@@ -528,6 +532,56 @@ class AccessHttpTest {
         assertThat(status(worker, "/keys?prefix=app/ get", basic("ann", "secret")))
                 .isEqualTo(200);
 
-        assertThat(audited).containsExactly("asked ann list app/ served");
+        assertThat(audited).containsExactly("asked ann list 'app/' in database 0 served");
+    }
+
+    /** Gives the user sam all keys of the sharded database, 16, and no others. */
+    private void withReaderOfOneDatabase() {
+        access.update(RULES.withRole("sharded", List.of(Grant.of(Grant.Kind.READ, KeyPrefix.of(Database.SHARDED))))
+                .withUser("sam", new User("secret", List.of("sharded"))));
+        workerService.map = new ClusterMap(3, Optional.empty(), 1, 3, 2, Map.of(), Map.of());
+        workerService.numbering = Optional.of(new Numbering(16));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/kv?db=all",
+                "/kv?db=all&count=true",
+                "/kv?db=all&values=true&cursor=snapshot",
+                "/kv?db=0&values=true&cursor=0123456789abcdef.",
+                "/watch?db=all",
+                "/keys?db=0",
+                "/indexes/definitions",
+                "/indexes/definitions?db=all"
+            })
+    void aGrantForTheShardedDatabaseReachesNoOther(String target) throws IOException {
+        withReaderOfOneDatabase();
+
+        assertThat(status(worker, target + " get", basic("sam", "secret"))).isEqualTo(403);
+        assertThat(HttpFixture.sendBody(
+                                worker, "POST", "/request", target, "Quorate-Method: GET", basic("sam", "secret"))
+                        .status())
+                .isEqualTo(403);
+        assertThat(audited)
+                .hasSize(2)
+                .allMatch(line -> line.matches("refused sam .*(all databases|database 0) forbidden"));
+        assertThat(status(worker, "/keys get", basic("sam", "secret"))).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/kv/user:42", "/kv?prefix=user:"})
+    void onlyAReaderOfDatabase0LearnsThatAKeyIsThere(String target) throws IOException {
+        withReaderOfOneDatabase();
+        workerService.store(
+                new Numbering(16).database(0).stored(Bytes.utf8("user:42")), Value.json("v"), new Revision(3, 1));
+
+        assertThat(HttpFixture.send(worker, "GET", target, basic("ann", "secret"))
+                        .text())
+                .contains("Add db=0.");
+        assertThat(HttpFixture.send(worker, "GET", target, basic("sam", "secret"))
+                        .text())
+                .doesNotContain("database 0");
+        assertThat(audited).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.ControllerService.WorkerView;
 import java.io.IOException;
@@ -69,7 +70,7 @@ class UiListingHttpTest {
 
     @Test
     void onlyTheConsoleUsesMaintainedCountsAndOnlyForAWholeDatabase() throws IOException {
-        worker.partitionCounts = Optional.of(List.of(new KeyCounts(1, 20, 0, 900, true)));
+        worker.partitionCounts = Optional.of(List.of(new KeyCounts(new Database(1), 20, 0, 900, true)));
 
         assertThat(send(port, "GET", "/ui/api/kv?count").text()).isEqualTo("{\"count\":0}");
         assertThat(send(port, "GET", "/ui/api/kv?count&db=all").text()).isEqualTo("{\"count\":40}");

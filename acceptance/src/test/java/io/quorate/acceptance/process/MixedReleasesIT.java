@@ -7,8 +7,10 @@ import io.quorate.acceptance.cluster.MixedReleaseCluster;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.cluster.StoredReplica;
 import io.quorate.api.Bytes;
+import io.quorate.client.ListOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult.Found;
+import io.quorate.client.WriteResult;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.Space;
@@ -88,7 +90,12 @@ class MixedReleasesIT {
 
             fillList(cluster);
 
-            upgrade(cluster, earlier, present);
+            assertThat(client.database(1).delete("expiring"))
+                    .isInstanceOfSatisfying(
+                            WriteResult.NotApplied.class,
+                            refused -> assertThat(refused.why().detail()).contains("Upgrade the workers"));
+
+            upgrade(cluster, client, earlier, present);
 
             continues.set(false);
             for (Thread each : load) {
@@ -109,6 +116,17 @@ class MixedReleasesIT {
             redis.rpush("list", ELEMENTS.toArray(String[]::new));
             redis.setex("expiring", 3_600, "value");
         }
+    }
+
+    /** The client finds a worker that can select the database, whichever release leads it. */
+    private static void checkDatabase(QuorateClient database) {
+        database.put("written", "v").orThrow();
+        assertThat(database.delete("written").orThrow().existed()).isTrue();
+        assertThat(database.get("expiring").text()).contains("value");
+        assertThat(database.count("").orThrow()).isEqualTo(2);
+        assertThat(database.list(ListOptions.of("")))
+                .extracting(each -> each.key().toString())
+                .containsExactly("expiring", "list");
     }
 
     /** Counts the keys that the earlier release has written, and trims its list. */
@@ -135,10 +153,12 @@ class MixedReleasesIT {
                 .allSatisfy(StoredReplica::assertPagesMatchKeys);
     }
 
-    private void upgrade(MixedReleaseCluster cluster, Path earlier, Path present) {
+    private void upgrade(MixedReleaseCluster cluster, QuorateClient client, Path earlier, Path present) {
         replace(cluster, present, "w1");
+        checkDatabase(client.database(1));
         cluster.awaitStatistics();
         replace(cluster, present, "c1", "c2", "c3", "w2");
+        checkDatabase(client.database(1));
         cluster.awaitStatistics();
 
         // The earlier release must read what the current one has stored, and what it commits from now on.

@@ -265,7 +265,7 @@ class RedisProgramsIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void killingTheLeaderLosesAndRepeatsNoCommandOrMessage() throws Exception {
-        String leader = CLUSTER.get("c1", "/map?key=%7Bredis:1%7D").text("primaryId");
+        String leader = CLUSTER.get("c1", "/map?key=k&db=1").text("primaryId");
         List<String> gateways = CLUSTER.workers().stream()
                 .filter(worker -> !worker.equals(leader))
                 .map(worker -> url(worker, 1))
