@@ -78,6 +78,8 @@ final class FakeControllerService implements ControllerService {
     public void submit(AdminRequest request, Consumer<Optional<String>> callback) {
         if (request instanceof AdminRequest.Configure(SettingChange change)) {
             changes.add(change);
+        } else if (request instanceof AdminRequest.SetRedis(RedisConfig config)) {
+            redisConfig = config;
         }
         callback.accept(request instanceof AdminRequest.Salvage ? salvagePlan().problem() : rejection);
     }

@@ -94,6 +94,11 @@ final class FakeWorkerService implements WorkerService {
     volatile Optional<List<KeyCounts>> partitionCounts = Optional.empty();
 
     @Override
+    public void countDatabases(Consumer<Optional<List<KeyCounts>>> callback) {
+        callback.accept(partitionCounts);
+    }
+
+    @Override
     public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
         nextFailure.ifPresent(failure -> {
             throw failure;

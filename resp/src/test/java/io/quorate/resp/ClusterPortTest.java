@@ -101,7 +101,7 @@ class ClusterPortTest {
         }
         assertThat(workers.keyspace.records.keySet())
                 .map(Bytes::toString)
-                .containsExactly("{redis:16}", "{redis:16}other");
+                .containsExactly("{redis:16}other");
     }
 
     private List<String> scan(FakeConnection master, String command) {

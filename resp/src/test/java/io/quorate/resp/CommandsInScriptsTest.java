@@ -109,12 +109,11 @@ class CommandsInScriptsTest {
             strings = {
                 "'SELECT', 256",
                 "'SWAPDB', 0, 1",
-                "'SET', '', 1",
                 "'SET', ('k'):rep(5000), 1",
-                "'HSET', '.quorate-delivery-leases', 'f', 1",
-                "'MSET', 'partial', 1, '', 2",
-                "'LMOVE', 'list', '', 'LEFT', 'LEFT'",
-                "'RENAME', 'list', ''",
+                "'HSET', ('k'):rep(1048577), 'f', 1",
+                "'MSET', 'partial', 1, ('k'):rep(1048577), 2",
+                "'LMOVE', 'list', ('k'):rep(1048577), 'LEFT', 'LEFT'",
+                "'RENAME', 'list', ('k'):rep(1048577)",
                 "'PUBLISH', ('c'):rep(5000), 1",
                 "'XADD', 's', 'IDMP', 'p', 'i', '*', 'f', 1"
             })
@@ -135,7 +134,7 @@ class CommandsInScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"redis.call('SET', '', 1)", "redis.call('SWAPDB', 0, 1)", "cjson.decode(('['):rep(251))"})
+    @ValueSource(strings = {"redis.call('SET', ('k'):rep(1048577), 1)", "redis.call('SWAPDB', 0, 1)", "cjson.decode(('['):rep(251))"})
     void onlyAScriptThatFailsWithARefusalLosesItsWrites(String refused) {
         assertThat(eval("redis.call('SET', 'a', 1) " + refused)).endsWith("; nothing was changed");
         assertThat(connection.call("EXISTS a")).isEqualTo(":0");

@@ -39,7 +39,6 @@ class LimitRollbackTest {
                 "COPY {t}first {t}k DB 2",
                 "INCRBYFLOAT {t}k 1e400",
                 "SET {t}LONG v",
-                "SET '' v",
                 "KEYS *"
             })
     void aLimitDiscardsEarlierWrites(String command) {

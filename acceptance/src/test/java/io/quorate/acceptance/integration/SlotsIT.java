@@ -53,7 +53,7 @@ class SlotsIT {
         }
         assertThat(programs.run(Programs.words("quorate status" + controller)))
                 .contains("8 partitions of CRC16 slots")
-                .containsPattern("w2 +" + advertised + " +- +- +16");
+                .containsPattern("w2 +" + advertised + " +- +-");
         assertThat(programs.run(Programs.words("quorate map foo" + controller)))
                 .contains("partition  5", "slot       12182");
     }

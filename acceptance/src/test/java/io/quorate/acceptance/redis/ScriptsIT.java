@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.api.Limits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -89,17 +90,17 @@ class ScriptsIT {
 
     @Test
     void keysThatCannotExistReadAsMissingAcrossPartitionsAndInBlockingPops() {
-        String tooLong = "k".repeat(5_000);
+        String tooLong = "k".repeat(Limits.MAX_KEY_BYTES + 1);
         try (Jedis client = connect("w2", 0)) {
             client.mset("a", "1", "b", "2", "c", "3", "d", "4");
-            assertThatThrownBy(() -> client.mset("a", "0", "b", "0", "c", "0", "d", "0", "", "0"))
-                    .hasMessageContaining("at least one byte");
+            assertThatThrownBy(() -> client.mset("a", "0", "b", "0", "c", "0", "d", "0", tooLong, "0"))
+                    .hasMessageContaining("the key is longer than");
             assertThat(client.mget("", "a", "b", tooLong, "c", "d"))
                     .isEqualTo(Arrays.asList(null, "1", "2", null, "3", "4"));
-            assertThatThrownBy(() -> client.msetnx("e", "0", "f", "0", "g", "0", "h", "0", "", "0"))
+            assertThatThrownBy(() -> client.msetnx("e", "0", "f", "0", "g", "0", "h", "0", tooLong, "0"))
                     .hasMessageContaining("nothing was changed");
             assertThat(client.exists("e", "f", "g", "h")).isZero();
-            assertThat(client.copy("", "a", 3, false)).isFalse();
+            assertThat(client.copy(tooLong, "a", 3, false)).isFalse();
             assertThat(client.del("", "a", "b", tooLong, "c", "d")).isEqualTo(4);
             for (int database : List.of(0, 2)) {
                 client.select(database);

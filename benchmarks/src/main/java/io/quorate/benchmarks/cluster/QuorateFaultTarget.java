@@ -5,7 +5,7 @@ import io.quorate.api.Partitioning;
 import io.quorate.benchmarks.stores.FaultTarget;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Workspace;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.node.cluster.ClusterControl;
 import io.quorate.node.cluster.Signals.Signal;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class QuorateFaultTarget implements FaultTarget {
     @Override
     public Optional<Integer> leader() {
         ClusterStatus status = cluster.view().status();
-        int partition = new Partitioning(Math.max(1, status.count("partitions"))).of(Databases.prefix(1));
+        int partition = new Partitioning(Math.max(1, status.count("partitions"))).of(new Database(1).prefix());
         String leader = status.leaders().get(partition);
         return servers().stream().filter(server -> id(server).equals(leader)).findFirst();
     }

@@ -7,7 +7,7 @@ import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.stores.QuorateStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -61,7 +61,7 @@ public enum Event {
             switch (this) {
                 case BACKUP -> cluster.run(TIMEOUT, "backup", "start", cluster.data() + "-backup");
                 case DRAIN ->
-                    cluster.run(TIMEOUT, "drain", LeaderMap.leader(cluster.controller(), Databases.prefix(1)));
+                    cluster.run(TIMEOUT, "drain", LeaderMap.leader(cluster.controller(), new Database(1).prefix()));
                 case RESTART -> new ClusterOperator(cluster).restartWorkers();
                 case NONE, LARGE, LOAD -> {}
             }

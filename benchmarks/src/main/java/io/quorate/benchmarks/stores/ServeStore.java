@@ -5,7 +5,7 @@ import io.quorate.acceptance.harness.ClusterStatus;
 import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.wire.Wait;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class ServeStore {
 
     /** Returns the leader of database 1. */
     public static Node leader(List<Node> nodes) {
-        String id = LeaderMap.leader(nodes.getFirst().url(), Databases.prefix(1));
+        String id = LeaderMap.leader(nodes.getFirst().url(), new Database(1).prefix());
         return nodes.stream()
                 .filter(node -> node.id().equals(id))
                 .findFirst()

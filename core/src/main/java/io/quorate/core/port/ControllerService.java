@@ -77,9 +77,6 @@ public interface ControllerService {
         return false;
     }
 
-    default int redisDatabase() {
-        return redisConfig().database();
-    }
 
     AccessRules access();
 

@@ -67,19 +67,6 @@ class RedisEndpointsScenarioTest {
                 .hasSize(2);
     }
 
-    @Test
-    void workersWithARedisPortMustAgreeOnTheDatabase() {
-        TestCluster cluster = TestCluster.of(3, 3, 2);
-        restartWith(cluster, "w1", 16);
-        restartWith(cluster, "w2", 0);
-        assertThat(cluster.controller.maintenance().warnings())
-                .singleElement()
-                .asString()
-                .contains("REDIS_DATABASE (0 on w2; 16 on w1)");
-
-        restartWith(cluster, "w2", 16);
-        assertThat(cluster.controller.maintenance().warnings()).isEmpty();
-    }
 
     @Test
     void thePartitionerSurvivesNewSettingsAndTheRecoveryOfAControllerWithoutIt() {

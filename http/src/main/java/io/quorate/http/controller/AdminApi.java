@@ -12,7 +12,6 @@ import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.SettingsProgress.InForce;
 import io.quorate.core.port.Survival;
-import io.quorate.core.redis.Databases;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -220,7 +219,7 @@ public final class AdminApi {
         /** Returns all that have a limit, including the empty ones with the default. */
         public List<Database> limited(int shardedDatabase) {
             Map<Integer, Database> all = new TreeMap<>();
-            defaultLimit.ifPresent(limit -> IntStream.range(0, Databases.COUNT)
+            defaultLimit.ifPresent(limit -> IntStream.range(0, io.quorate.core.key.Database.COUNT)
                     .filter(number -> number != shardedDatabase)
                     .forEach(number -> all.put(
                             number,

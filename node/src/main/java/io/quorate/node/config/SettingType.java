@@ -1,7 +1,7 @@
 package io.quorate.node.config;
 
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.platform.net.HttpAddress;
 import java.math.BigDecimal;
@@ -229,7 +229,7 @@ public record SettingType(String expected, Predicate<String> syntax) {
         return new SettingType(
                 "a name without spaces, optionally with a database from 0 to 255, such as mymaster or jobs=2",
                 text -> text.matches("[\\p{Graph}&&[^=,]]{1,128}(=\\d{1,3})?")
-                        && masterDatabase(text) < Databases.COUNT);
+                        && Numbering.isValid(masterDatabase(text)));
     }
 
     static String masterName(String master) {

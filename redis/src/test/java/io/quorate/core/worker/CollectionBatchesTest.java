@@ -92,7 +92,8 @@ class CollectionBatchesTest extends RedisScenario {
     @Test
     void aCollectionKeepsItsPagesThroughARenameANewTtlAndFlushesOfOtherDatabases() {
         call(1, "RPUSH a " + ELEMENTS, "RENAME a q", "EXPIRE q 1000");
-        call(0, "RPUSH a " + ELEMENTS, "RENAME a {redis:1}moved", "RPUSH b " + ELEMENTS);
+        call(0, "RPUSH a " + ELEMENTS, "RPUSH b " + ELEMENTS);
+        assertThat(call(0, "COPY a moved DB 1")).isEqualTo("1");
         write(new Command.Retime(Bytes.utf8("{redis:1}q"), Lifetime.FOREVER, Condition.ALWAYS));
         call(0, "FLUSHDB");
         call(2, "FLUSHDB");

@@ -148,7 +148,7 @@ class CopyRequestsTest extends RedisScenario {
                         call(1, LONG_WRITE),
                         call(1, "FLUSHDB"),
                         call(2, "MOVE b 1"),
-                        call(0, "SET {redis:1}a 2")))
+                        call(0, "SET c 2;MOVE c 1")))
                 .allMatch(reply -> reply.startsWith("READONLY "));
         Bytes key = Bytes.utf8("{redis:1}a");
         for (Command write : List.of(new Command.Put(key, Value.json("2")), new Command.Clear(key))) {

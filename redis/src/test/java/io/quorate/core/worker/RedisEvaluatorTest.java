@@ -332,7 +332,7 @@ class RedisEvaluatorTest {
     void theNextLeaderAnnouncesAnExpiredKey() {
         send(List.of(new KeyspaceEvents("xE", 1).toAtomicCommand()));
         run("settle");
-        call("SET {redis:7}a 1 PX 2000");
+        run("put {redis:7}a=1 at w1 ttl 2s", "settle");
         run("checkpoint w2", "evict w2");
         failOver();
         run("wait 2s", "settle", "wait 1s", "settle");

@@ -81,7 +81,6 @@ class SizeLimitsTest extends RedisScenario {
                                 .filter(number -> !worker.held(new Database(1).stored(Bytes.utf8("k" + number)))
                                         .isEmpty())
                                 .count());
-        assertThat(cluster.worker("w1").held(new Database(1).prefix())).isNotEmpty();
         assertThat(call(2, "GET other")).isEqualTo("1");
     }
 
@@ -157,14 +156,12 @@ class SizeLimitsTest extends RedisScenario {
     }
 
     @Test
-    void whatPrecedesTheMarkerCountsFromThenOn() {
+    void writesOverHttpAloneStayNearTheLimit() {
         limit(Policy.ALLKEYS_LRU);
         for (int number = 0; number < 250; number++) {
             putOverHttp("k" + number);
             run("wait 10ms", "settle");
         }
-        assertThat(existing("k", 250)).isEqualTo(250);
-        set("first", "");
         for (int round = 0; round < 20; round++) {
             run("wait 10ms", "settle");
         }

@@ -79,14 +79,13 @@ class ThresholdsTest extends RedisScenario {
     }
 
     @Test
-    void aFlushStaysShortAlthoughItReadsMuch() {
-        for (int database = 1; database <= 5; database++) {
-            call(0, "SETRANGE " + new Database(database).prefix().asUtf8().orElseThrow() + " 1048575 x");
+    void aFlushOfTheShardedDatabaseStaysShort() {
+        for (int database = 0; database <= 5; database++) {
+            call(database, "SETRANGE k 1048575 x");
         }
         assertThat(call(0, "FLUSHDB")).isEqualTo("OK");
         assertThat(leader().longRequests()).isZero();
-        assertThat(call(0, "EXISTS " + new Database(1).prefix().asUtf8().orElseThrow()))
-                .isEqualTo("0");
+        assertThat(List.of(call(0, "EXISTS k"), call(1, "EXISTS k"))).containsExactly("0", "1");
     }
 
     @ParameterizedTest

@@ -149,7 +149,7 @@ class LargeDocumentsTest {
     }
 
     private String upload(String text) {
-        Bytes key = Bytes.utf8("k");
+        Bytes key = new Database(1).stored(Bytes.utf8("k"));
         return CommandFixture.text(partition.run(TransferCommands.write(
                 key,
                 Bytes.EMPTY,

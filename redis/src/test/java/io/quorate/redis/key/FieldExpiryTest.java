@@ -133,7 +133,7 @@ class FieldExpiryTest {
                 .toList();
         return new Interpreter(redis.keyspace)
                 .run(
-                        ElementEdit.of(KEY, 0, pair),
+                        ElementEdit.of(redis.keyspace.storedKey(KEY), 0, pair),
                         new CommandEngine.Scope("", Permissions.ALL, Map.of(), _ -> true, Optional.empty()));
     }
 }

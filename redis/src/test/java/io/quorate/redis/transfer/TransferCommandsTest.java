@@ -16,7 +16,6 @@ import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.redis.CommandFixture;
 import io.quorate.redis.Interpreter;
 import java.util.ArrayList;
@@ -131,8 +130,8 @@ class TransferCommandsTest {
 
             assertThat(partitioning.of(staging)).isEqualTo(partitioning.of(Bytes.utf8(name)));
             assertThat(staging.length()).isLessThanOrEqualTo(Limits.MAX_KEY_BYTES);
-            assertThat(StagingKeys.matches(staging)).isTrue();
-            assertThat(StagingKeys.matches(Bytes.utf8(name))).isFalse();
+            assertThat(InternalRecord.UPLOAD.is(staging)).isTrue();
+            assertThat(InternalRecord.UPLOAD.is(Bytes.utf8(name))).isFalse();
         }
     }
 
@@ -140,11 +139,11 @@ class TransferCommandsTest {
         Bytes source = Bytes.EMPTY;
         long cursor = 0;
         do {
-            TransferCommands.Page page = TransferCommands.page(run(TransferCommands.read(Bytes.utf8(from), cursor, 7)));
+            TransferCommands.Page page = TransferCommands.page(run(TransferCommands.read(stored(from), cursor, 7)));
             cursor = page.next();
-            Bytes target = Bytes.utf8(cursor == 0 ? to : "staging" + cursor);
+            Bytes target = stored(cursor == 0 ? to : "staging" + cursor);
             AtomicCommand write = TransferCommands.write(
-                    Bytes.utf8(to), source, target, Optional.empty(), new Lifetime.For(5_000), page.elements());
+                    stored(to), source, target, Optional.empty(), new Lifetime.For(5_000), page.elements());
             assertThat(run(write)).isEqualTo(Reply.OK);
             source = target;
         } while (cursor != 0);
@@ -159,7 +158,11 @@ class TransferCommandsTest {
                     words.stream().skip(1).map(Bytes::utf8).toList()));
         }
         return run(TransferCommands.write(
-                Bytes.utf8("k"), Bytes.utf8(source), Bytes.utf8(target), expected, Lifetime.FOREVER, parsed));
+                stored("k"), source.isEmpty() ? Bytes.EMPTY : stored(source), stored(target), expected, Lifetime.FOREVER, parsed));
+    }
+
+    private Bytes stored(String name) {
+        return redis.keyspace.storedKey(Bytes.utf8(name));
     }
 
     private Reply run(AtomicCommand atomicCommand) {

@@ -138,7 +138,9 @@ public final class KeyCount {
         shown(gateway, databases).forEach(database -> sums.put(database, new Count(database, 0, 0)));
         counts.forEach(each -> sums.computeIfPresent(
                 each.database(), (database, sum) -> sum.plus(new Count(database, each.keys(), each.expiring()))));
-        return List.copyOf(sums.values());
+        return sums.values().stream()
+                .filter(sum -> sum.keys() > 0 || sum.database().equals(databases.getFirst()))
+                .toList();
     }
 
     private static List<Database> shown(GatewayClient gateway, List<Database> databases) {

@@ -2,9 +2,7 @@ package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.harness.Polling;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
-import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
-import io.quorate.core.redis.Databases;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -39,10 +37,9 @@ public final class CheckedWorkloads implements AutoCloseable {
         Polling.until(START_TIMEOUT, () -> holders.wasAcquired() && transfers.counted("applied") > 0);
     }
 
-    /** Whether a stored key was written by one of these workloads. */
+    /** Whether a key of the sharded database was written by one of these workloads. */
     static boolean owns(String key) {
-        return Databases.of(Bytes.utf8(key)) > 0
-                || key.startsWith(ScriptCounters.KEY_PREFIX)
+        return key.startsWith(ScriptCounters.KEY_PREFIX)
                 || key.startsWith(CollectionClients.KEY_PREFIX)
                 || key.startsWith(DocumentClients.KEY_PREFIX)
                 || key.startsWith(Transfers.KEY_PREFIX)

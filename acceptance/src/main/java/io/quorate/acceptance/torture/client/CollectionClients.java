@@ -12,7 +12,6 @@ import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
-import io.quorate.core.redis.Databases;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,7 +106,7 @@ final class CollectionClients extends RedisWorkload {
     int check(String name, QuorateClient client, long startNanos, long endNanos) {
         int checked = 0;
         for (Sequence sequence : sequences) {
-            Map<String, KeyState> found = keys(client, sequence);
+            Map<String, KeyState> found = keys(client.database(sequence.database()), sequence);
             KeyState counter = found.remove(COUNTER);
             int steps =
                     counter == null ? 0 : Integer.parseInt(counter.elements().getFirst());
@@ -144,7 +143,7 @@ final class CollectionClients extends RedisWorkload {
     }
 
     private static Map<String, KeyState> keys(QuorateClient client, Sequence sequence) {
-        Bytes prefix = Databases.stored(sequence.database(), Bytes.utf8(sequence.prefix()));
+        Bytes prefix = Bytes.utf8(sequence.prefix());
         Map<String, KeyState> state = new TreeMap<>();
         client.list(ListOptions.of(prefix).withValues()).forEach(key -> {
             String name = text(key.key()).substring(prefix.length());
