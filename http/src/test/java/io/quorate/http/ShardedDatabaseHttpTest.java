@@ -37,7 +37,8 @@ class ShardedDatabaseHttpTest {
     private void cluster(int keys, int... advertised) {
         Map<String, WorkerAddress> workers = new TreeMap<>();
         for (int number = 1; number <= advertised.length; number++) {
-            var redis = new RedisEndpoints(Optional.of("h:1"), Optional.empty(), Optional.empty(), advertised[number - 1]);
+            var redis =
+                    new RedisEndpoints(Optional.of("h:1"), Optional.empty(), Optional.empty(), advertised[number - 1]);
             workers.put("w" + number, ClusterSamples.address(number).withRedis(redis));
         }
         ClusterMap map = ClusterSamples.map().withWorkers(workers);

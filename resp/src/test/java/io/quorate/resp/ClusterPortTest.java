@@ -99,9 +99,7 @@ class ClusterPortTest {
             workers.call(master, "FLUSHALL");
             assertThat(before - workers.keyspace.records.size()).isBetween(30, 100);
         }
-        assertThat(workers.keyspace.records.keySet())
-                .map(Bytes::toString)
-                .containsExactly("{redis:16}other");
+        assertThat(workers.keyspace.records.keySet()).map(Bytes::toString).containsExactly("{redis:16}other");
     }
 
     private List<String> scan(FakeConnection master, String command) {

@@ -134,7 +134,12 @@ class CommandsInScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"redis.call('SET', ('k'):rep(1048577), 1)", "redis.call('SWAPDB', 0, 1)", "cjson.decode(('['):rep(251))"})
+    @ValueSource(
+            strings = {
+                "redis.call('SET', ('k'):rep(1048577), 1)",
+                "redis.call('SWAPDB', 0, 1)",
+                "cjson.decode(('['):rep(251))"
+            })
     void onlyAScriptThatFailsWithARefusalLosesItsWrites(String refused) {
         assertThat(eval("redis.call('SET', 'a', 1) " + refused)).endsWith("; nothing was changed");
         assertThat(connection.call("EXISTS a")).isEqualTo(":0");

@@ -88,8 +88,7 @@ class RedisProfileIT {
             assertThat(run(cluster, 0, "search none *")).contains("Results: 0 of 0.");
             assertThat(run(cluster, 2, "indexes --db 16")).contains("Database 16 spans all partitions");
             redis.sendCommand(() -> "FT.DROPINDEX".getBytes(UTF_8), "none");
-            assertThat(run(cluster, 0, "role set app write-db:0 read-db:2:a/"))
-                    .contains("write-db:0, read-db:2:a/");
+            assertThat(run(cluster, 0, "role set app write-db:0 read-db:2:a/")).contains("write-db:0, read-db:2:a/");
             Path rdb = Quorate.freshDirectory("profile-export").toAbsolutePath().resolve("dump.rdb");
             run(cluster, 0, "export " + rdb + " --format rdb --db 0:3");
             redis.flushDB();

@@ -77,7 +77,6 @@ public interface ControllerService {
         return false;
     }
 
-
     AccessRules access();
 
     /**

@@ -67,7 +67,6 @@ class RedisEndpointsScenarioTest {
                 .hasSize(2);
     }
 
-
     @Test
     void thePartitionerSurvivesNewSettingsAndTheRecoveryOfAControllerWithoutIt() {
         TestCluster cluster = new TestCluster(settings(Optional.of(Partitioner.CRC16)), 3).run(1_500);

@@ -158,7 +158,12 @@ class TransferCommandsTest {
                     words.stream().skip(1).map(Bytes::utf8).toList()));
         }
         return run(TransferCommands.write(
-                stored("k"), source.isEmpty() ? Bytes.EMPTY : stored(source), stored(target), expected, Lifetime.FOREVER, parsed));
+                stored("k"),
+                source.isEmpty() ? Bytes.EMPTY : stored(source),
+                stored(target),
+                expected,
+                Lifetime.FOREVER,
+                parsed));
     }
 
     private Bytes stored(String name) {

@@ -51,7 +51,8 @@ public final class SeparateDatabases extends DatabaseClient {
 
     private void read(Database database) {
         long startIndex = log.last();
-        List<String> commands = Stream.concat(Stream.of("KEYS *"), NAMES.stream().map(name -> "GET " + name))
+        List<String> commands = Stream.concat(
+                        Stream.of("KEYS *"), NAMES.stream().map(name -> "GET " + name))
                 .toList();
         send(batch(database, transaction(commands, false), false), outcome -> {
             if (replyOf(outcome) instanceof Reply.Array(List<Reply> replies)

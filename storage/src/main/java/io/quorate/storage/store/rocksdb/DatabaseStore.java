@@ -112,7 +112,7 @@ final class DatabaseStore implements AutoCloseable {
         }
     }
 
-    void write(ReplicaMeta meta, KeyRanges cleared, List<StoredChange> unpaced) {
+    void write(ReplicaMeta meta, KeyRanges ranges, List<StoredChange> unpaced) {
         GenerationRule.checkBatch(meta, unpaced.size());
         List<StoredChange> changes = database.pacer.paced(unpaced);
         try (var _ = database.enter();
@@ -123,6 +123,7 @@ final class DatabaseStore implements AutoCloseable {
                     return;
                 }
                 ReplicaState next = replicas.nextState(current, meta);
+                KeyRanges cleared = ClearedRanges.merged(database, next, ranges);
                 counts.update(batch, current, next, cleared, changes);
                 Written written = cached(next)
                         .write(changes, System.nanoTime(), () -> write(batch, current, next, cleared, changes));

@@ -149,7 +149,10 @@ final class RocksCounts implements AutoCloseable {
                 return Optional.empty();
             }
             KeyTally sums = new KeyTally(counted.sums.counts(), counted.isCompact);
-            reading(counted, () -> change(counted, cleared, changes).applyTo(sums));
+            reading(
+                    counted,
+                    () -> change(counted, ClearedRanges.merged(database, counted.state, cleared), changes)
+                            .applyTo(sums));
             return counted.isLost || !sums.isValid() ? Optional.empty() : Optional.of(sums.counts());
         }
     }

@@ -138,7 +138,7 @@ class RocksCountsTest {
                 .contains(List.of(
                         new KeyCounts(Database.SHARDED, 2, 1, bytes[0] + bytes[1] + bytes[2], false),
                         new KeyCounts(new Database(1), 1, 0, bytes[3] + bytes[4] + bytes[5], true),
-                        new KeyCounts(new Database(2), 1, 0, bytes[6], false)));
+                        new KeyCounts(new Database(2), 0, 0, bytes[6], false)));
     }
 
     @Test
@@ -161,6 +161,28 @@ class RocksCountsTest {
                 awaitCountsOfAScan();
             }
         }
+        awaitCountsOfAScan();
+    }
+
+    @Test
+    void aFlushOfTheShardedDatabaseSparesTheKeysAndPagesOfEveryOther() {
+        write(KeyRanges.NONE, pages(pagesId("{redis:25}", 1), 3));
+        List<String> others = List.of("{redis:100}a", "{redis:10}", "{redis:1}a", "{redis:9}z");
+        write(
+                KeyRanges.NONE,
+                others.stream().map(key -> put(key, record(1, "v"))).toList());
+        List<KeyCounts> before = counts().orElseThrow();
+        write(KeyRanges.NONE, List.of(put("a", record(1, "v")), put("{redis:1~", record(1, "v"))));
+
+        write(
+                KeyRanges.withPrefixes(Database.UNSHARDED.stream()
+                                .map(Database::prefix)
+                                .toList())
+                        .complement(),
+                List.of());
+
+        assertThat(before).hasSize(5);
+        assertThat(counts()).contains(before);
         awaitCountsOfAScan();
     }
 
