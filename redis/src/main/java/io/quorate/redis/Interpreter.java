@@ -123,7 +123,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
 
     private Reply flush() {
         if (!scope.permissions().canFlush(database)) {
-            keyspace.context().environment().denied(scope.user(), "FLUSHDB");
+            keyspace.context().environment().denied(scope.user(), numbering().describe("FLUSHDB", database));
             return Errors.notAllowed(scope.user(), "FLUSHDB").reply();
         }
         // A long request cannot log a clear.
@@ -261,7 +261,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         if (!spec.isAllowed(command, database, scope.permissions())
                 || (spec.family() == CommandFamily.LISTING
                         && !scope.permissions().canRead(database.storedPrefix(ListingCalls.prefix(command))))) {
-            keyspace.context().environment().denied(scope.user(), spec.name());
+            keyspace.context().environment().denied(scope.user(), numbering().describe(spec.name(), database));
             throw spec.family() == CommandFamily.PUBSUB ? Errors.channelNotAllowed() : Errors.keyNotAllowed();
         }
         Keyspace view = takesStoredKeys ? keyspace.byStoredKey() : keyspace;
@@ -409,7 +409,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             if (spec.flags().contains(CommandSpec.NO_SCRIPT)) {
                 return Errors.failure("ERR This Redis command is not allowed from script");
             }
-            if (!spec.isPermitted(command, scope.permissions())) {
+            if (!spec.isPermitted(command, database, scope.permissions())) {
                 keyspace.context().environment().denied(scope.user(), spec.name());
                 return Errors.notAllowed(scope.user(), spec.name()).reply();
             }
@@ -452,7 +452,7 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             return LeaderCommands.find(command)
                     .or(() -> ScriptOnlyCommands.find(command))
                     .filter(spec -> spec.acceptsArity(command.count()))
-                    .map(spec -> spec.isPermitted(command, scope.permissions())
+                    .map(spec -> spec.isPermitted(command, database, scope.permissions())
                             && spec.isAllowed(command, database, scope.permissions()));
         }
 

@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import io.quorate.api.Bytes;
 import io.quorate.core.access.Denial;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.collection.CollectionType;
@@ -25,6 +26,7 @@ import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.RedisLimits;
 import io.quorate.resp.protocol.CommandDecoder;
 import io.quorate.resp.pubsub.Tracker;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * open transaction or added to the {@link Pipeline}. Confined to the event loop.
  */
 final class CommandDispatcher {
+    private static final int MAX_AUDITED_KEYS = 16;
 
     /** These start an HTTP request, which indicates a cross-protocol attack from a web page. */
     private static final Set<String> HTTP_PREFIXES = Set.of("POST", "HOST:");
@@ -116,7 +119,7 @@ final class CommandDispatcher {
             if (!spec.acceptsArity(arguments.count())) {
                 throw Errors.arity(arguments.name());
             }
-            if (!spec.isPermitted(arguments, permissions) && !ALLOWED_BEFORE_AUTH.contains(name)) {
+            if (!spec.isPermitted(arguments, client.database(), permissions) && !ALLOWED_BEFORE_AUTH.contains(name)) {
                 throw notAllowed(name);
             }
             checkGate(name);
@@ -150,9 +153,14 @@ final class CommandDispatcher {
             throw new CommandException("ERR the last SELECT failed; nothing was done, and the connection is closed");
         }
         if (!spec.isAllowed(arguments, client.database(), permissions)) {
-            throw notAllowed(
-                    spec.name(),
-                    spec.family() == CommandFamily.PUBSUB ? Errors.channelNotAllowed() : Errors.keyNotAllowed());
+            if (spec.family() == CommandFamily.PUBSUB) {
+                throw notAllowed(spec.name(), Errors.channelNotAllowed());
+            }
+            List<Bytes> keys = spec.keys(arguments).stream()
+                    .limit(MAX_AUDITED_KEYS)
+                    .map(client.database()::stored)
+                    .toList();
+            throw notAllowed(spec.name() + " " + gateway.service().numbering().describe(keys), Errors.keyNotAllowed());
         }
     }
 

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -64,7 +65,7 @@ public final class ServerCalls {
         if (!spec.acceptsArity(command.count())) {
             throw new CommandException("ERR Wrong number of args calling Redis command from script");
         }
-        if (!spec.isPermitted(command, permissions)) {
+        if (!spec.isPermitted(command, Database.SHARDED, permissions)) {
             throw Errors.notAllowed(spec.name());
         }
         if (command.count() == 2 && command.keyword(1).equals("HELP")) {

@@ -7,8 +7,10 @@ import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
 import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +32,8 @@ class AclCommandsTest {
             .with(Security.REQUIRED);
 
     private static List<Grant> grants(Stream<String> texts) {
-        return texts.map(text -> Grant.parse(text).orElseThrow()).toList();
+        return texts.map(text -> GrantSyntax.parse(text, Numbering.DEFAULT).orElseThrow())
+                .toList();
     }
 
     /** @param user empty for an anonymous connection */
@@ -84,15 +87,54 @@ class AclCommandsTest {
     }
 
     @Test
+    void keysAreShownByNameWithTheirDatabases() {
+        AccessRules rules = RULES.withRole(
+                "app",
+                grants(Stream.of(
+                        "write-db:1:a",
+                        "write-db:3:a",
+                        "read-db:2",
+                        "read-db:0",
+                        "write-functions",
+                        "redis:&news +get")));
+
+        assertThat(call(rules, "root", "ACL LIST"))
+                .contains("user ann on %R~* db=0,2 resetchannels &news +get (~a* db=1,3 +get) ");
+        assertThat(call(rules, "root", "ACL GETUSER ann"))
+                .contains("selectors *1 *8 commands +get keys ~a* channels  databases db=1,3 roles");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"MONITOR", "SYNC", "SAVE", "FUNCTION DUMP", "FUNCTION FLUSH", "PSUBSCRIBE __key*", "PUBLISH a b"
+            })
+    void theShardedDatabaseIsNotTheWholeCluster(String line) {
+        AccessRules rules = RULES.withRole("app", grants(Stream.of("write-db:0", "monitor")));
+
+        assertThat(call(rules, "ann", "SET a 1")).isEqualTo("+OK");
+        assertThat(call(rules, "ann", line)).startsWith("-NOPERM");
+    }
+
+    @Test
+    void theCommandsOfASelectorStayInItsDatabases() {
+        FakeConnection connection = connect(
+                RULES.withRole("app", grants(Stream.of("redis:~* db=1 +get +select", "redis:~* db=2 +set"))), "ann");
+
+        assertThat(Stream.of("SELECT 2", "SET a 1", "SELECT 1").map(connection::call))
+                .containsOnly("+OK");
+        assertThat(connection.call("SET a 1")).startsWith("-NOPERM");
+    }
+
+    @Test
     void anAdministratorSeesAllUsersButNoHashes() {
         assertThat(call(RULES, "root", "ACL USERS")).isEqualTo("*3 ann idle root");
         assertThat(call(RULES, "root", "ACL LIST"))
-                .contains("user ann on ~app/* %R~a\\*\\x20b\\x0a* resetchannels &app/* &a\\*\\x20b\\x0a* +@all -")
+                .contains("user ann on ~app/* %R~a\\*\\x20b\\x0a* db=0 resetchannels &app/* &a\\*\\x20b\\x0a* +@all -")
                 .endsWith("user idle on resetchannels -@all user root on ~* resetchannels &* +@all")
                 .doesNotContain(HASH);
         assertThat(call(RULES, "root", "ACL GETUSER root"))
                 .isEqualTo(
-                        "*14 flags *1 on passwords *0 commands +@all keys ~* channels &* selectors *0 roles *1 admin");
+                        "*16 flags *1 on passwords *0 commands +@all keys ~* channels &* selectors *0 roles *1 admin databases alldbs");
         assertThat(call(RULES, "root", "ACL GETUSER default")).isEqualTo("$-1");
     }
 
@@ -100,7 +142,7 @@ class AclCommandsTest {
     @ValueSource(strings = {"USERS", "LIST", "GETUSER root", "GETUSER nobody", "DRYRUN root GET a"})
     void otherUsersSeeOnlyThemselves(String subcommand) {
         assertThat(call(RULES, "ann", "ACL " + subcommand)).startsWith("-NOPERM");
-        assertThat(call(RULES, "ann", "ACL GETUSER ann")).endsWith("roles *1 app");
+        assertThat(call(RULES, "ann", "ACL GETUSER ann")).endsWith("roles *1 app databases db=0");
         assertThat(call(RULES, "", "ACL " + subcommand)).startsWith("-NOAUTH");
     }
 
@@ -137,7 +179,7 @@ class AclCommandsTest {
     void theListedExceptionsAreTheCommandsThatAreRefused(String line) {
         String[] words = line.toLowerCase(Locale.ROOT).split(" ", -1);
         String rule = " -" + words[0] + (words.length > 1 ? "(\\|" + words[1] + ")? " : " ");
-        for (String grant : List.of("read:a", "read:", "write:", "monitor", "admin")) {
+        for (String grant : List.of("read:a", "read:", "write:", "write-db:0", "read-functions", "monitor", "admin")) {
             AccessRules rules = RULES.withRole("app", grants(Stream.of(grant)));
             boolean isListed = call(rules, "ann", "ACL GETUSER ann").matches(".*" + rule + ".*");
             assertThat(call(rules, "ann", line).startsWith("-NOPERM")).as(grant).isEqualTo(isListed);

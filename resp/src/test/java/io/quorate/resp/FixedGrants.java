@@ -4,9 +4,10 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
-import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,7 +23,8 @@ record FixedGrants(Permissions permissions) implements AccessService {
                 .withRole(
                         "role",
                         Stream.of(grants)
-                                .map(text -> Grant.parse(text).orElseThrow())
+                                .map(text -> GrantSyntax.parse(text, Numbering.DEFAULT)
+                                        .orElseThrow())
                                 .toList())
                 .withUser("user", new AccessRules.User("", List.of("role")))
                 .with(Security.REQUIRED));

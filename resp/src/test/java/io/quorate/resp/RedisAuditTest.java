@@ -71,6 +71,14 @@ class RedisAuditTest {
     }
 
     @Test
+    void aDenialNamesTheKeysAndTheirDatabase() {
+        FakeConnection connection = new FakeConnection(new FakeKeyspace(), settings, FakeConnection.newRegistry());
+        List.of("AUTH ann x", "SELECT 3", "MSET a secret b secret").forEach(connection::call);
+
+        assertThat(noted).containsExactly("refused ann MSET 'a', 'b' in database 3");
+    }
+
+    @Test
     void theSentinelPortHasCredentialsOfItsOwn() {
         FakeWorkers workers = new FakeWorkers(Partitioner.SHA256, new Audited(), true);
         FakeConnection sentinel = workers.connect("w1", ServerMode.SENTINEL);

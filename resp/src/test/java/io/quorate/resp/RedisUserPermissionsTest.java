@@ -7,9 +7,11 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Arguments;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.resp.command.CommandTable;
@@ -49,8 +51,8 @@ class RedisUserPermissionsTest {
             +@all             | SORT app/a BY nosort GET # | true
             """)
     void aUserGetsWhatRedisAllows(String rules, String line, boolean isAllowed) {
-        List<Grant> grants = Stream.of("write:{redis:1}app/", "read:{redis:1}shared/", "redis:" + rules)
-                .map(text -> Grant.parse(text).orElseThrow())
+        List<Grant> grants = Stream.of("write-db:1:app/", "read-db:1:shared/", "redis:" + rules)
+                .map(text -> GrantSyntax.parse(text, Numbering.DEFAULT).orElseThrow())
                 .toList();
         Authorizer authorizer = new Authorizer();
         authorizer.update(AccessRules.NONE
@@ -62,7 +64,8 @@ class RedisUserPermissionsTest {
                 new Arguments(Stream.of(line.split(" ")).map(Bytes::utf8).toList());
         CommandSpec<?> spec = CommandTable.find(command.at(0)).orElseThrow();
 
-        assertThat(spec.isPermitted(command, permissions) && spec.isAllowed(command, new Database(1), permissions))
+        assertThat(spec.isPermitted(command, new Database(1), permissions)
+                        && spec.isAllowed(command, new Database(1), permissions))
                 .isEqualTo(isAllowed);
     }
 }

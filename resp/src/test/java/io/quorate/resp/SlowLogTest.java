@@ -61,7 +61,14 @@ class SlowLogTest {
         assertThat(with("monitor", "read:session").call("SLOWLOG GET"))
                 .contains("GET")
                 .doesNotContain("session");
-        assertThat(with("monitor", "read:{redis:1}").call("SLOWLOG GET")).contains("session");
+        assertThat(with("monitor", "read-db:1").call("SLOWLOG GET")).contains("session");
+    }
+
+    @Test
+    void onlyTheStartOfALongKeyIsKept() {
+        connection.call("GET " + "k".repeat(5_000));
+
+        assertThat(connection.call("SLOWLOG GET")).contains("$4099 kkk").doesNotContain("k".repeat(4_097));
     }
 
     @Test

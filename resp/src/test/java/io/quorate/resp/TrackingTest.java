@@ -161,8 +161,7 @@ class TrackingTest {
     void aScriptWatchesTheReadableKeysOfEveryDatabaseThatItCanSelect() {
         FakeConnection sharded = tracking("");
         FakeConnection optedOut = tracking("OPTIN");
-        FakeConnection limited =
-                connect(FixedGrants.of("read:{redis:1}a"), "HELLO 3", "SELECT 1", "CLIENT TRACKING ON");
+        FakeConnection limited = connect(FixedGrants.of("read-db:1:a"), "HELLO 3", "SELECT 1", "CLIENT TRACKING ON");
         sharded.call("EVAL return 1 {t}a");
         optedOut.call("EVAL return 0");
         limited.call("EVAL_RO return 0");
@@ -203,7 +202,7 @@ class TrackingTest {
     @Test
     void aRedirectedBroadcastNamesOnlyReadableKeys() {
         FakeConnection receiver = connect(AccessService.OPEN, "SUBSCRIBE __redis__:invalidate");
-        connect(FixedGrants.of("read:{redis:1}"), "CLIENT TRACKING ON BCAST REDIRECT 1");
+        connect(FixedGrants.of("read-db:1"), "CLIENT TRACKING ON BCAST REDIRECT 1");
         change("secret", "{redis:1}a.quorate-upload." + "0".repeat(32), "{redis:1}a");
         assertThat(receiver.replies()).isEqualTo("*3 $7 message $20 __redis__:invalidate *1 $1 a");
     }
@@ -219,7 +218,7 @@ class TrackingTest {
                 "FUNCTION LIST WITHCODE"
             })
     void theRoleOfAnApplicationCannotSeeOrDisturbOthers(String command) {
-        assertThat(connect(FixedGrants.of("write:{redis:1}", "monitor")).call(command))
+        assertThat(connect(FixedGrants.of("write-db:1", "monitor")).call(command))
                 .startsWith("-NOPERM");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Revision;
+import io.quorate.core.key.Database;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,16 +46,16 @@ class WaitCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"app/, 0, app/a", "{redis:1}app/, 1, {redis:1}app/a"})
+    @CsvSource({"app/, 0, app/a", "app/, 1, {redis:1}app/a", "'', 0, app/a"})
     void aUserWaitsWithinItsGrants(String prefix, int database, String storedKey) {
         FakeConnection user = new FakeConnection(
                 cluster,
-                FakeConnection.settings(7_001, false, false, FixedGrants.of("write:" + prefix)),
+                FakeConnection.settings(7_001, false, false, FixedGrants.of("write-db:" + database + ":" + prefix)),
                 FakeConnection.newRegistry());
         user.call("SELECT " + database);
         assertThat(user.call("SET app/a v")).isEqualTo("+OK");
         assertThat(user.call("WAIT 2 0")).isEqualTo(":2");
-        assertThat(probedKey()).startsWith(prefix);
+        assertThat(probedKey()).startsWith(new Database(database).prefix() + prefix);
         assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition(storedKey));
     }
 

@@ -399,7 +399,8 @@ class AccessIT {
             await("the refusal is audited")
                     .atMost(TIMEOUT)
                     .until(() -> Files.exists(audit)
-                            && Files.readString(audit).contains("\"write app/n\",\"outcome\":\"forbidden\""));
+                            && Files.readString(audit)
+                                    .contains("\"write 'app/n' in database 0\",\"outcome\":\"forbidden\""));
         }
     }
 

@@ -77,8 +77,13 @@ public final class PatternRules {
         return isSelector;
     }
 
-    public boolean hasDatabase(int database) {
-        return databases.get(database);
+    public boolean hasDatabase(Database database) {
+        return databases.get(database.code());
+    }
+
+    /** Whether its commands may run in a database. With {@code alldbs}, a grant for keys can add the sharded one. */
+    public boolean admits(Database database) {
+        return hasDatabase(database) || databases.nextClearBit(1) == Database.COUNT;
     }
 
     public List<Bytes> readable() {

@@ -5,12 +5,15 @@ import io.quorate.api.Command;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Grant.Kind;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.key.KeyPrefix;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The effective permissions of a caller. */
 public final class Permissions {
+    private static final KeyPrefix SHARDED = KeyPrefix.of(Database.SHARDED);
+
     public static final Permissions ALL = new Permissions(AccessRules.ALL_GRANTS);
 
     public static final Permissions NONE = new Permissions(List.of());
@@ -61,18 +64,32 @@ public final class Permissions {
         return redisRules.stream().anyMatch(rules -> rules.allowsByName(command));
     }
 
-    /** Without Redis rules, a channel counts as a key. */
+    /** Without Redis rules, a grant covers the channels with its prefix. */
     public boolean canPublish(Bytes channel) {
-        return isRedisOnly() ? canSubscribe(channel) : canWrite(channel);
+        return isRedisOnly() ? canSubscribe(channel) : hasChannels(channel, canWrite);
     }
 
     public boolean canSubscribe(Bytes channel) {
-        return isRedisOnly() ? redisRules.stream().anyMatch(rules -> rules.hasChannel(channel)) : canRead(channel);
+        return isRedisOnly()
+                ? redisRules.stream().anyMatch(rules -> rules.hasChannel(channel))
+                : canSubscribeToAll(channel);
     }
 
     /** Whether all channels with this prefix may be subscribed to. */
     public boolean canSubscribeToAll(Bytes prefix) {
-        return isRedisOnly() ? redisRules.stream().anyMatch(rules -> rules.hasChannelsWith(prefix)) : canRead(prefix);
+        return isRedisOnly()
+                ? redisRules.stream().anyMatch(rules -> rules.hasChannelsWith(prefix))
+                : hasChannels(prefix, canWrite) || hasChannels(prefix, canRead);
+    }
+
+    /** The whole sharded database has none, because keyspace notifications name the keys of other databases. */
+    private static boolean hasChannels(Bytes prefix, List<KeyPrefix> granted) {
+        for (KeyPrefix each : granted) {
+            if (prefix.startsWith(each.stored()) && !each.equals(SHARDED)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean canRead(KeyPrefix prefix) {
@@ -91,6 +108,11 @@ public final class Permissions {
     /** Whether they may be written. */
     public boolean canWrite(Bytes prefix) {
         return writesAll || matchesAny(prefix, canWrite);
+    }
+
+    /** Whether every key that a command in this database can name may be written. Workers name any in the sharded one. */
+    public boolean canWriteAllFrom(Database database) {
+        return writesAll || (!database.isSharded() && canWrite(database.prefix()));
     }
 
     /** Whether FLUSHDB is allowed. */
@@ -133,9 +155,10 @@ public final class Permissions {
         return admin && !isRedisOnly();
     }
 
+    /** All databases share the functions, so they are no part of the sharded one, which stores them. */
     private static boolean matchesAny(Bytes prefix, List<KeyPrefix> granted) {
         for (KeyPrefix each : granted) {
-            if (each.covers(prefix)) {
+            if (each.covers(prefix) && !(each.equals(SHARDED) && InternalRecord.FUNCTIONS.is(prefix))) {
                 return true;
             }
         }

@@ -1,9 +1,9 @@
 package io.quorate.core.activity;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Limits;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.key.Key;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.DeclaredKeys;
@@ -32,16 +32,14 @@ final class RequestCommands {
         };
     }
 
-    /** Returns the first stored keys of one command. */
+    /** Returns the first stored keys of one command, without internal records. */
     static List<Bytes> keys(CommandEngine commands, ClientRequest request, int index) {
-        return switch (request) {
+        List<Bytes> keys = switch (request) {
             case ClientRequest.Read(ReadRequest read) -> List.of(read.key());
             case ClientRequest.Write(WriteRequest write) ->
                 List.of(write.commands().get(index).key());
             case ClientRequest.Redis(RedisBatch batch) ->
-                DeclaredKeys.of(commands, batch.atomicCommands().get(index), batch.database(), MAX_KEYS).stream()
-                        .filter(key -> key.length() <= Limits.MAX_KEY_BYTES)
-                        .toList();
+                DeclaredKeys.of(commands, batch.atomicCommands().get(index), batch.database(), MAX_KEYS);
             case ClientRequest.Scan _,
                     ClientRequest.Count _,
                     ClientRequest.Watch _,
@@ -49,6 +47,7 @@ final class RequestCommands {
                     ClientRequest.Transact _,
                     ClientRequest.Step _ -> List.of();
         };
+        return keys.stream().filter(Key::isKey).toList();
     }
 
     /** Returns the name of the first Redis command, or else {@code read} or {@code write}. */

@@ -1,6 +1,7 @@
 package io.quorate.core.key;
 
 import io.quorate.api.Bytes;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,10 +28,31 @@ public record Numbering(int sharded) {
 
     /** Returns a stored key or prefix for a message or a log, as in {@code 'user:42' in database 0}. */
     public String describe(Bytes stored) {
-        InternalRecord internal = InternalRecord.of(stored);
+        return describe(quoted(stored), Database.of(stored));
+    }
+
+    /** Returns several stored keys, as in {@code 'a', 'b' in database 0; 'c' in database 1}. */
+    public String describe(List<Bytes> stored) {
+        StringBuilder text = new StringBuilder();
+        for (int at = 0; at < stored.size(); at++) {
+            Bytes key = stored.get(at);
+            boolean isLast = at == stored.size() - 1;
+            text.append(
+                    !isLast && Database.of(key).equals(Database.of(stored.get(at + 1)))
+                            ? quoted(key) + ", "
+                            : describe(key) + (isLast ? "" : "; "));
+        }
+        return text.toString();
+    }
+
+    /** Returns an action on a whole database, as in {@code FLUSHDB in database 0}. */
+    public String describe(String action, Database database) {
+        return action + " in database " + number(database);
+    }
+
+    private static String quoted(Bytes stored) {
         String name = Key.text(stored);
-        return (internal == null || name.isEmpty() ? "'" + name + "'" : name) + " in database "
-                + number(Database.of(stored));
+        return Key.isKey(stored) || name.isEmpty() ? "'" + name + "'" : name;
     }
 
     /**

@@ -16,6 +16,8 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.DeclaredKeys;
@@ -25,8 +27,7 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.List;
 
 /** A client's request to a partition's leader. */
 public sealed interface ClientRequest {
@@ -55,31 +56,37 @@ public sealed interface ClientRequest {
             case Write(WriteRequest request) -> permissions.canWrite(request);
             case Transact transact -> permissions.canWrite(transact.request());
             case Read(ReadRequest request) -> permissions.canRead(request.key());
-            case Scan scan -> permissions.canRead(scan.request().prefix());
+            case Scan scan -> permissions.canRead(new KeyPrefix(scan.request().prefix(), false));
             case Count count -> permissions.canRead(count.database().prefix());
-            case Watch(WatchRequest request) -> permissions.canRead(request.prefix());
+            case Watch(WatchRequest request) -> permissions.canRead(KeyPrefix.decode(request.prefix()));
             case Step _, Feed _ -> true;
         };
     }
 
     /** Describes the request for the audit log, with keys but without values. */
-    default String describe(CommandEngine commands) {
+    default String describe(CommandEngine commands, Numbering numbering) {
         return switch (this) {
             case Write(WriteRequest request) ->
-                text("write ", request.commands().stream().map(Command::key));
-            case Transact transact -> new Write(transact.request()).describe(commands);
+                "write "
+                        + numbering.describe(
+                                request.commands().stream().map(Command::key).toList());
+            case Transact transact -> new Write(transact.request()).describe(commands, numbering);
             case Step _ -> "take part in a transaction";
-            case Read(ReadRequest request) -> text("read ", Stream.of(request.key()));
-            case Redis(RedisBatch batch) ->
-                text(
-                        batch.writes() ? "write " : "read ",
-                        batch.atomicCommands().stream()
-                                .flatMap(each ->
-                                        DeclaredKeys.of(commands, each, batch.database(), Budget.MAX_KEYS).stream())
-                                .limit(Budget.MAX_KEYS));
-            case Scan scan -> text("list ", Stream.of(scan.request().prefix()));
-            case Count count -> text("list ", Stream.of(count.database().prefix()));
-            case Watch(WatchRequest request) -> text("watch ", Stream.of(request.prefix()));
+            case Read(ReadRequest request) -> "read " + numbering.describe(request.key());
+            case Redis(RedisBatch batch) -> {
+                String action = batch.writes() ? "write" : "read";
+                List<Bytes> keys = batch.atomicCommands().stream()
+                        .flatMap(each -> DeclaredKeys.of(commands, each, batch.database(), Budget.MAX_KEYS).stream())
+                        .limit(Budget.MAX_KEYS)
+                        .toList();
+                yield keys.isEmpty()
+                        ? numbering.describe(action, batch.database())
+                        : action + " " + numbering.describe(keys);
+            }
+            case Scan scan -> "list " + numbering.describe(scan.request().prefix());
+            case Count count -> "list " + numbering.describe(count.database().prefix());
+            case Watch(WatchRequest request) ->
+                "watch " + (request.prefix().isEmpty() ? "all databases" : numbering.describe(request.prefix()));
             case Feed _ -> "read messages";
         };
     }
@@ -105,10 +112,6 @@ public sealed interface ClientRequest {
     /** Whether the request may be sent to another leader even if the first one may have accepted it. */
     default boolean isRetryable() {
         return true;
-    }
-
-    private static String text(String action, Stream<Bytes> keys) {
-        return keys.map(key -> key.asUtf8().orElseGet(key::toString)).collect(Collectors.joining(", ", action, ""));
     }
 
     record Write(WriteRequest request) implements ClientRequest {

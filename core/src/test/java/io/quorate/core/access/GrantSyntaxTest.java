@@ -101,6 +101,11 @@ class GrantSyntaxTest {
                         .filter(each -> keysOf(PROFILE.database(each)).stream().anyMatch(permissions::canRead)))
                 .containsExactly(number);
         assertThat(permissions.canRead(KeyPrefix.ALL)).isFalse();
+        assertThat(permissions.canRead(FUNCTIONS)).isFalse();
+        assertThat(permissions.canSubscribe(Bytes.utf8("__keyspace@0__:user:42")))
+                .isFalse();
+        assertThat(permissions.canSubscribeToAll(Bytes.EMPTY)).isFalse();
+        assertThat(permissions.canPublish(Bytes.utf8("chat"))).isFalse();
 
         assertThat(shown(written(text))).containsExactly(stored(text));
     }

@@ -185,7 +185,7 @@ public record CommandSpec<H>(
      * Whether the caller's Redis rules, if it has any, include the command. It is checked for what a client or a script
      * has sent, not for the commands that a worker derives from that. Quorate's own commands are in no rules.
      */
-    public boolean isPermitted(Arguments arguments, Permissions permissions) {
+    public boolean isPermitted(Arguments arguments, Database database, Permissions permissions) {
         if (!permissions.isRedisOnly()) {
             return true;
         }
@@ -194,9 +194,10 @@ public record CommandSpec<H>(
         // The keys of a single selector are left to isAllowed, so that the error names them.
         return !name.startsWith("QUORATE.")
                 && permissions.redisRules().stream()
-                        .anyMatch(rules -> rules.allows(
-                                        name, first, category -> AclCategories.contains(category, this, first))
-                                && (permissions.redisRules().size() == 1 || Selectors.covers(rules, this, arguments)));
+                        .anyMatch(rules ->
+                                rules.allows(name, first, category -> AclCategories.contains(category, this, first))
+                                        && (permissions.redisRules().size() == 1
+                                                || Selectors.covers(rules, this, arguments, database)));
     }
 
     /**
@@ -207,7 +208,7 @@ public record CommandSpec<H>(
         if (family == CommandFamily.PUBSUB && flags.contains(MAY_REPLICATE)) {
             return permissions.canPublish(arguments.at(1)) || Selectors.allowChannel(permissions, arguments.at(1));
         }
-        if (permissions.canWrite(database.prefix())) {
+        if (permissions.canWriteAllFrom(database)) {
             return true;
         }
         boolean isLikeRedis = permissions.isRedisOnly();

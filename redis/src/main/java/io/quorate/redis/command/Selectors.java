@@ -30,13 +30,14 @@ public final class Selectors {
 
     /** Whether a selector has all keys of the command. */
     static boolean allowKeys(CommandSpec<?> spec, Arguments arguments, Database database, Permissions permissions) {
-        return permissions.redisRules().stream()
-                .map(RedisRules::patterns)
-                .anyMatch(patterns -> patterns.hasDatabase(database.code()) && hasKeys(patterns, spec, arguments));
+        return spec.keys(arguments).stream().noneMatch(database::isForeign)
+                && permissions.redisRules().stream()
+                        .map(RedisRules::patterns)
+                        .anyMatch(patterns -> patterns.hasDatabase(database) && hasKeys(patterns, spec, arguments));
     }
 
     /** Whether the command's keys and channels are those of these rules, and not only of others that the user has. */
-    static boolean covers(RedisRules rules, CommandSpec<?> spec, Arguments arguments) {
+    static boolean covers(RedisRules rules, CommandSpec<?> spec, Arguments arguments, Database database) {
         return !rules.patterns().isSelector()
                 || switch (spec.name()) {
                     case "PUBLISH", "SPUBLISH" -> hasChannel(rules, arguments.at(1));
@@ -44,7 +45,9 @@ public final class Selectors {
                         arguments.from(1).stream().allMatch(name -> hasChannel(rules, name));
                     case "PSUBSCRIBE" ->
                         arguments.from(1).stream().allMatch(pattern -> hasChannelPattern(rules, pattern));
-                    default -> hasKeys(rules.patterns(), spec, arguments);
+                    default ->
+                        (!spec.family().accessesKeys() || rules.patterns().admits(database))
+                                && hasKeys(rules.patterns(), spec, arguments);
                 };
     }
 
@@ -91,7 +94,7 @@ public final class Selectors {
         Database database = Database.of(storedKey);
         return permissions.redisRules().stream()
                 .map(RedisRules::patterns)
-                .anyMatch(patterns -> patterns.hasDatabase(database.code())
+                .anyMatch(patterns -> patterns.hasDatabase(database)
                         && anyOf(patterns.readable()).test(database.name(storedKey)));
     }
 }

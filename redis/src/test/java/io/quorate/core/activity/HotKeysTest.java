@@ -67,6 +67,20 @@ final class HotKeysTest {
     }
 
     @Test
+    void onlyTheStartOfALongKeyIsKeptWithThePartitionOfTheWhole() {
+        HotKeys hotKeys = new HotKeys(LeaderCommands.ENGINE, new Random(1)::nextInt, 0);
+        Bytes key = Bytes.utf8("€".repeat(100_000));
+        AtomicCommand get = new Arguments(List.of(Bytes.utf8("GET"), key));
+        hotKeys.count(
+                new ClientRequest.Redis(new RedisBatch(7, PARTITIONS, Database.SHARDED, 100, false, List.of(get))),
+                MAP);
+
+        assertThat(hotKeys.rates(0).keys())
+                .containsOnlyKeys(new HotKeys.HotKey(
+                        Bytes.utf8("€".repeat(1_365) + "…"), MAP.partitioning().of(key)));
+    }
+
+    @Test
     void theNumberOfCountersIsBounded() {
         FrequentItems<Integer> items = new FrequentItems<>();
         IntStream.range(0, 10_000).forEach(item -> items.add(item, item));

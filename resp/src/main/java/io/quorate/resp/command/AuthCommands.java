@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -119,9 +120,9 @@ final class AuthCommands {
                 switch (subcommand) {
                     case "WHOAMI" -> Reply.bulk(client.user());
                     case "USERS" -> Reply.array(AclUser.names(access.rules()), Reply::bulk);
-                    case "LIST" -> list(access);
+                    case "LIST" -> list(client);
                     case "GETUSER" ->
-                        AclUser.find(access, text(arguments.at(2)))
+                        find(client, text(arguments.at(2)))
                                 .map(AclUser::details)
                                 .orElse(Reply.NULL);
                     case "DRYRUN" -> dryRun(arguments, client);
@@ -135,11 +136,16 @@ final class AuthCommands {
                 });
     }
 
-    private static Reply list(AccessService access) throws CommandException {
+    private static Optional<AclUser> find(ClientState client, String name) {
+        return AclUser.find(
+                client.settings().access(), client.gateway().service().numbering(), name);
+    }
+
+    private static Reply list(ClientState client) throws CommandException {
         List<Reply> lines = new ArrayList<>();
         long chars = 0;
-        for (String name : AclUser.names(access.rules())) {
-            String line = AclUser.find(access, name).orElseThrow().line();
+        for (String name : AclUser.names(client.settings().access().rules())) {
+            String line = find(client, name).orElseThrow().line();
             chars += line.length();
             if (chars > MAX_LIST_CHARS) {
                 throw new CommandException(
@@ -152,7 +158,7 @@ final class AuthCommands {
 
     /** Other commands check permissions only as they run, and MOVE and COPY do so for their destination. */
     private static Reply dryRun(Arguments arguments, ClientState client) throws CommandException {
-        AclUser user = AclUser.find(client.settings().access(), text(arguments.at(2)))
+        AclUser user = find(client, text(arguments.at(2)))
                 .orElseThrow(
                         () -> new CommandException("ERR User '" + Errors.abbreviate(arguments.at(2)) + "' not found"));
         Arguments command = new Arguments(arguments.from(3));
@@ -167,8 +173,11 @@ final class AuthCommands {
                 : !spec.name().endsWith("PUBLISH")) {
             throw new CommandException("ERR ACL DRYRUN cannot check " + spec.name() + ". Use ACL GETUSER");
         }
+        for (Bytes key : spec.keys(command)) {
+            client.checkName(key);
+        }
         String denial = "User " + user.name() + " has no permissions to ";
-        if (!user.permissions().allowsAnything() || !spec.isPermitted(command, user.permissions())) {
+        if (!user.permissions().allowsAnything() || !spec.isPermitted(command, client.database(), user.permissions())) {
             return Reply.bulk(denial + "run the '" + spec.name().toLowerCase(Locale.ROOT) + "' command");
         }
         if (spec.isAllowed(command, client.database(), user.permissions())) {

@@ -3,6 +3,7 @@ package io.quorate.resp.command;
 import static io.quorate.redis.command.CommandFamily.SERVER;
 
 import io.quorate.core.access.Permissions;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -129,9 +130,10 @@ final class SlowLogCommands {
 
     private static Reply reply(SlowLog.Entry entry, Permissions reader) {
         List<Reply> args = new ArrayList<>(List.of(Reply.bulk(entry.command())));
-        entry.key()
-                .filter(key -> reader.canRead(entry.database().stored(key)))
-                .ifPresent(key -> args.add(new Reply.Bulk(key)));
+        entry.storedKey()
+                .filter(reader::canRead)
+                .flatMap(Key::of)
+                .ifPresent(key -> args.add(new Reply.Bulk(key.name())));
         int omitted = entry.arguments() + 1 - args.size();
         if (omitted > 0) {
             args.add(Reply.bulk("... (" + omitted + " more arguments)"));

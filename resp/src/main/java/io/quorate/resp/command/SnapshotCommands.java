@@ -4,6 +4,7 @@ import static io.quorate.redis.command.CommandFamily.SERVER;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -96,7 +97,7 @@ final class SnapshotCommands {
     private static Snapshots forSaving(Arguments arguments, ClientState client) throws CommandException {
         Permissions permissions = client.permissions();
         client.require(
-                permissions.isRedisOnly() || permissions.admin() || permissions.canRead(Bytes.EMPTY),
+                permissions.isRedisOnly() || permissions.admin() || permissions.canRead(KeyPrefix.ALL),
                 arguments.keyword(0));
         return snapshots(client);
     }
@@ -189,7 +190,7 @@ final class SnapshotCommands {
     private static Prepared sync(Arguments arguments, ClientState client) throws CommandException {
         client.refuseInTransaction();
         Permissions permissions = client.permissions();
-        client.requireKeys(permissions.canRead(Bytes.EMPTY) || permissions.isGrantedByName("SYNC"), "SYNC");
+        client.requireKeys(permissions.canRead(KeyPrefix.ALL) || permissions.isGrantedByName("SYNC"), "SYNC");
         if (client.isReplica) {
             throw new CommandException(NO_REPLICAS);
         }

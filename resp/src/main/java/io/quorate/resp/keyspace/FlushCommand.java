@@ -85,7 +85,8 @@ public final class FlushCommand {
             } else if (client.permissions().canFlush(selected)) {
                 new FlushCommand(client, Optional.of(selected), callback).advance();
             } else {
-                callback.accept(Errors.of(client.deny("FLUSHDB")));
+                callback.accept(Errors.of(
+                        client.deny(client.gateway().service().numbering().describe("FLUSHDB", selected))));
             }
         });
     }

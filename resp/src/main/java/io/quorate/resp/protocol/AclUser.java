@@ -1,18 +1,27 @@
 package io.quorate.resp.protocol;
 
-import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Reply;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,16 +29,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A user in the notation of Redis's ACL rules. It has no password hashes.
+ * A user in the notation of Redis's ACL rules. It has no password hashes. Databases are in Valkey's rule {@code db=}, and
+ * those with other key patterns than the first are selectors.
  *
  * @param flags {@code on}, and {@code nopass} for a user that needs no password
  */
 public record AclUser(
-        String name, List<String> flags, List<String> roles, List<Grant> grants, Permissions permissions) {
+        String name,
+        List<String> flags,
+        List<String> roles,
+        List<Grant> grants,
+        Permissions permissions,
+        Numbering numbering) {
     /** Unless authentication is required, this name stands for the connections that have not authenticated. */
     public static final String DEFAULT = "default";
 
+    private static final String ALL_DATABASES = "alldbs";
+    private static final int EVERY_NUMBER = -1;
     private static final Pattern SEPARATOR = Pattern.compile("[\\x00-\\x20\\x7f]");
+
+    /** The rules of each kind, separated by spaces. */
+    private record Rules(String keys, String databases, String channels, String commands) {}
 
     public static SortedSet<String> names(AccessRules rules) {
         SortedSet<String> names = new TreeSet<>(rules.users().keySet());
@@ -39,11 +59,11 @@ public record AclUser(
         return names;
     }
 
-    public static Optional<AclUser> find(AccessService access, String name) {
+    public static Optional<AclUser> find(AccessService access, Numbering numbering, String name) {
         AccessRules rules = access.rules();
         if (name.equals(DEFAULT) && rules.security() != Security.REQUIRED) {
-            return Optional.of(
-                    new AclUser(name, List.of("on", "nopass"), List.of(), AccessRules.ALL_GRANTS, Permissions.ALL));
+            return Optional.of(new AclUser(
+                    name, List.of("on", "nopass"), List.of(), AccessRules.ALL_GRANTS, Permissions.ALL, numbering));
         }
         return Optional.ofNullable(rules.users().get(name))
                 .map(user -> new AclUser(
@@ -51,113 +71,130 @@ public record AclUser(
                         user.acceptsAnyPassword() ? List.of("on", "nopass") : List.of("on"),
                         user.roles(),
                         rules.grants(user),
-                        access.of(Caller.delegated(name, ""))));
+                        access.of(Caller.delegated(name, "")),
+                        numbering));
     }
 
     /** Returns the line of ACL LIST. */
     public String line() {
-        return Stream.of(
-                        "user",
-                        name,
-                        String.join(" ", flags),
-                        keys(),
-                        "resetchannels",
-                        channels(),
-                        commands(),
-                        String.join(
-                                " ",
-                                selectors().stream()
-                                        .skip(1)
-                                        .map(rules -> "(" + words(rules, "[~%&+-]") + ")")
-                                        .toList()))
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining(" "));
+        List<Rules> all = rules();
+        return joined(Stream.concat(
+                Stream.of("user", name, String.join(" ", flags), text(all.getFirst(), "resetchannels")),
+                all.stream().skip(1).map(selector -> "(" + text(selector, "") + ")")));
     }
 
-    /** Returns the reply of ACL GETUSER. Some clients read Redis's fields by position, so the roles are last. */
+    /** Omits {@code alldbs}, which is the default. */
+    private static String text(Rules rules, String reset) {
+        return joined(Stream.of(
+                rules.keys(), rules.databases().replace(ALL_DATABASES, ""), reset, rules.channels(), rules.commands()));
+    }
+
+    /** Returns the reply of ACL GETUSER. Some clients read Redis's fields by position, so the others are last. */
     public Reply details() {
+        List<Rules> all = rules();
         return Reply.map(
-                "flags passwords commands keys channels selectors roles",
+                "flags passwords commands keys channels selectors roles databases",
                 new Reply.SetReply(flags.stream().map(Reply::bulk).toList()),
                 Reply.array(),
-                Reply.bulk(commands()),
-                Reply.bulk(keys()),
-                Reply.bulk(channels()),
+                Reply.bulk(all.getFirst().commands()),
+                Reply.bulk(all.getFirst().keys()),
+                Reply.bulk(all.getFirst().channels()),
                 Reply.array(
-                        selectors().stream().skip(1).toList(),
-                        rules -> Reply.map(
-                                "commands keys channels",
-                                Reply.bulk(words(rules, "[+-]")),
-                                Reply.bulk(words(rules, "[~%]")),
-                                Reply.bulk(words(rules, "&")))),
-                Reply.array(roles, Reply::bulk));
+                        all.subList(1, all.size()),
+                        selector -> Reply.map(
+                                "commands keys channels databases",
+                                Reply.bulk(selector.commands()),
+                                Reply.bulk(selector.keys()),
+                                Reply.bulk(selector.channels()),
+                                Reply.bulk(selector.databases()))),
+                Reply.array(roles, Reply::bulk),
+                Reply.bulk(all.getFirst().databases()));
     }
 
-    private String keys() {
-        return selectors().isEmpty() ? patterns("%R~", "~") : words(selectors().getFirst(), "[~%]");
-    }
-
-    /** Returns the Redis grants that name their own keys. The first stands for the user's main rules. */
-    private List<String> selectors() {
-        return grants.stream()
+    /** Returns the user's main rules, and then the selectors. Redis grants that name their own keys are such rules already. */
+    private List<Rules> rules() {
+        List<String> redis = grants.stream()
                 .filter(grant -> grant.kind() == Grant.Kind.REDIS)
-                .map(Grant::prefix)
-                .filter(rules -> !words(rules, "alldbs|db=").isEmpty())
+                .map(grant ->
+                        GrantSyntax.texts(List.of(grant), numbering).getFirst().substring("redis:".length()))
                 .toList();
+        List<Rules> all = redis.stream()
+                .map(each -> new Rules(
+                        words(each, "[~%]"), words(each, "alldbs|db="), words(each, "&"), words(each, "[+-]")))
+                .filter(each -> !each.databases().isEmpty())
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (all.isEmpty()) {
+            String own = String.join(" ", redis);
+            String channels = permissions.isRedisOnly() ? words(own, "&") : channels();
+            String commands = permissions.isRedisOnly() ? words(own, "[+-]") : commands();
+            databasesByKeys()
+                    .forEach((keys, databases) ->
+                            all.add(new Rules(keys, databases, all.isEmpty() ? channels : "", commands)));
+        }
+        return all;
     }
 
     private static String words(String rules, String start) {
-        return Stream.of(rules.split(" ", -1))
-                .filter(word -> word.matches("(" + start + ").*"))
-                .collect(Collectors.joining(" "));
+        return joined(Stream.of(rules.split(" ", -1)).filter(word -> word.matches("(" + start + ").*")));
+    }
+
+    private static String joined(Stream<String> rules) {
+        return rules.filter(rule -> !rule.isEmpty()).collect(Collectors.joining(" "));
+    }
+
+    private Stream<Grant> keyGrants() {
+        return grants.stream().filter(Grant::hasKeys).flatMap(Grant::parts).filter(part -> !part.namesFunctions());
+    }
+
+    /** Groups the databases that have the same key patterns. It returns at least one group. */
+    private Map<String, String> databasesByKeys() {
+        SortedMap<Integer, Set<String>> patterns = new TreeMap<>();
+        keyGrants()
+                .forEach(grant -> patterns.computeIfAbsent(
+                                grant.prefix().isEmpty()
+                                        ? EVERY_NUMBER
+                                        : numbering.number(grant.keys().database()),
+                                _ -> new LinkedHashSet<>())
+                        .add((grant.kind() == Grant.Kind.READ ? "%R~" : "~") + pattern(grant)));
+        Map<String, String> groups = new LinkedHashMap<>();
+        patterns.forEach((number, keys) -> groups.merge(
+                String.join(" ", keys),
+                number == EVERY_NUMBER ? ALL_DATABASES : "db=" + number,
+                (earlier, _) -> earlier.equals(ALL_DATABASES) ? earlier : earlier + "," + number));
+        return groups.isEmpty() ? Map.of("", ALL_DATABASES) : groups;
     }
 
     /** The notation cannot say that a channel may only be read. */
     private String channels() {
-        return permissions.isRedisOnly() ? redisRules(true) : patterns("&", "&");
-    }
-
-    private String redisRules(boolean forChannels) {
-        if (!selectors().isEmpty()) {
-            return words(selectors().getFirst(), forChannels ? "&" : "[+-]");
-        }
-        return grants.stream()
-                .filter(grant -> grant.kind() == Grant.Kind.REDIS)
-                .flatMap(grant -> Stream.of(grant.prefix().split(" ", -1)))
-                .filter(rule -> rule.startsWith("&") == forChannels)
-                .collect(Collectors.joining(" "));
-    }
-
-    private String patterns(String read, String write) {
-        return grants.stream()
-                .filter(grant -> grant.kind() == Grant.Kind.READ || grant.kind() == Grant.Kind.WRITE)
-                .map(grant -> (grant.kind() == Grant.Kind.READ ? read : write) + escaped(grant.prefix()) + "*")
-                .distinct()
-                .collect(Collectors.joining(" "));
+        return joined(keyGrants()
+                .filter(grant -> grant.keys().database().isSharded()
+                        && permissions.canSubscribeToAll(grant.keys().name()))
+                .map(grant -> "&" + pattern(grant))
+                .distinct());
     }
 
     /** Escapes the special characters of patterns, and those that would end a rule. */
-    private static String escaped(String prefix) {
+    private static String pattern(Grant grant) {
+        String prefix = grant.keys().name().asUtf8().orElseThrow();
         return SEPARATOR
-                .matcher(prefix.replaceAll("[*?\\[\\]\\\\]", "\\\\$0"))
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        "\\x%02x".formatted((int) found.group().charAt(0))));
+                        .matcher(prefix.replaceAll("[*?\\[\\]\\\\]", "\\\\$0"))
+                        .replaceAll(found -> Matcher.quoteReplacement(
+                                "\\x%02x".formatted((int) found.group().charAt(0))))
+                + "*";
     }
 
-    /** The exceptions are the commands that need more than access to their keys. FLUSHDB is that of database 0. */
+    /** The exceptions are the commands that need more than access to their keys. FLUSHDB is that of the sharded database. */
     private String commands() {
         if (!permissions.allowsAnything()) {
             return "-@all";
         }
-        if (permissions.isRedisOnly()) {
-            return redisRules(false);
-        }
+
         return "+@all"
                 + unless(
                         permissions.admin(),
                         "-acl|list -acl|users -client|kill -config|resetstat -config|rewrite -config|set -flushall -flushdb -script|flush -shutdown")
                 + unless(permissions.monitor(), "-client|list -commandlog -latency -slowlog")
-                + unless(permissions.monitor() && permissions.canRead(Bytes.EMPTY), "-monitor")
+                + unless(permissions.monitor() && permissions.canRead(KeyPrefix.ALL), "-monitor")
                 + unless(permissions.canRead(InternalRecord.FUNCTIONS.in(Database.SHARDED)), "-function|dump")
                 + unless(
                         permissions.canWrite(InternalRecord.FUNCTIONS.in(Database.SHARDED)),

@@ -3,6 +3,7 @@ package io.quorate.resp.pubsub;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
@@ -69,7 +70,7 @@ public final class Monitors {
 
     /** The lines show the data of all users. */
     public static boolean isAllowed(Permissions permissions) {
-        return permissions.monitor() && permissions.canRead(Bytes.EMPTY);
+        return permissions.monitor() && permissions.canRead(KeyPrefix.ALL);
     }
 
     /** Adds a client once the other workers record, right after its confirmation. */

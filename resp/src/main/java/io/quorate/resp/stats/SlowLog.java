@@ -1,6 +1,7 @@
 package io.quorate.resp.stats;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.activity.HotKeys;
 import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.redis.command.CommandSpec;
@@ -27,8 +28,7 @@ public final class SlowLog {
             long unixSeconds,
             long micros,
             String command,
-            Database database,
-            Optional<Bytes> key,
+            Optional<Bytes> storedKey,
             int arguments,
             String address,
             Bytes clientName) {}
@@ -55,10 +55,11 @@ public final class SlowLog {
                 TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()),
                 micros,
                 spec.name(),
-                database,
                 spec.keys(arguments).stream()
-                        .filter(key -> database.canHold(key))
-                        .findFirst(),
+                        .filter(name -> !database.isForeign(name))
+                        .findFirst()
+                        .map(database::stored)
+                        .map(HotKeys::shortened),
                 arguments.count() - 1,
                 address,
                 clientName));

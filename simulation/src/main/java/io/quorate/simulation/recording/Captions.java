@@ -7,6 +7,7 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.SystemKeys;
@@ -177,12 +178,15 @@ public final class Captions {
             return switch (write.command()) {
                 case Command.Put put -> "write " + pair(put.key(), put.value());
                 case Command.Add add -> "add " + add.amount();
-                default -> request.describe(LeaderCommands.ENGINE);
+                default -> keys(request);
             };
         }
-        return request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed
-                ? ""
-                : request.describe(LeaderCommands.ENGINE);
+        return request instanceof ClientRequest.Watch || request instanceof ClientRequest.Feed ? "" : keys(request);
+    }
+
+    /** A caption has room only for the names. */
+    private static String keys(ClientRequest request) {
+        return request.describe(LeaderCommands.ENGINE, Numbering.DEFAULT).replaceAll("'| in database \\d+", "");
     }
 
     static Response response(ClientReply response) {

@@ -2,6 +2,7 @@ package io.quorate.node.wiring.worker;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Caller;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
@@ -22,6 +23,7 @@ import io.quorate.resp.peers.PeerQueries;
 import io.vertx.core.Context;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +35,15 @@ final class LinkEvents implements PeerEvents, LargeMessageTransfers.Host {
     private final WorkerLoop loop;
     private final AccessService access;
     private final PeerProbes peers;
+    private final Supplier<Numbering> numbering;
     private List<String> announcedControllers = List.of();
     private @Nullable HealthProbes probes;
     private @Nullable HeartbeatSender heartbeats;
     private @Nullable PeerQueries queries;
     private @Nullable LargeMessageTransfers large;
 
-    LinkEvents(WorkerLoop loop, AccessService access, PeerProbes peers) {
+    LinkEvents(WorkerLoop loop, AccessService access, PeerProbes peers, Supplier<Numbering> numbering) {
+        this.numbering = numbering;
         this.peers = peers;
         this.loop = loop;
         this.access = access;
@@ -141,7 +145,9 @@ final class LinkEvents implements PeerEvents, LargeMessageTransfers.Host {
             toCore(from.id(), message);
         } else {
             loop.reject(
-                    from.id(), request, access.deny(caller, request.request().describe(LeaderCommands.ENGINE)));
+                    from.id(),
+                    request,
+                    access.deny(caller, request.request().describe(LeaderCommands.ENGINE, numbering.get())));
         }
     }
 

@@ -113,7 +113,7 @@ final class LocalWorkerService implements WorkerService {
                     timeoutMillis,
                     access.authenticates() || access.auditsAllRequests() ? audited(request, callback) : callback);
         } else {
-            Denial rejection = access.deny(caller, request.describe(LeaderCommands.ENGINE));
+            Denial rejection = access.deny(caller, request.describe(LeaderCommands.ENGINE, numbering()));
             loop.post(_ -> callback.accept(request.rejected(rejection.problem(), rejection.detail())));
         }
     }
@@ -122,9 +122,9 @@ final class LocalWorkerService implements WorkerService {
         return new Converting<>(callback, response -> {
             String outcome = outcome(response);
             if (outcome.equals(Problem.FORBIDDEN.type())) {
-                access.audit("refused", caller, request.describe(LeaderCommands.ENGINE), outcome);
+                access.audit("refused", caller, request.describe(LeaderCommands.ENGINE, numbering()), outcome);
             } else if (access.auditsAllRequests()) {
-                access.audit("asked", caller, request.describe(LeaderCommands.ENGINE), outcome);
+                access.audit("asked", caller, request.describe(LeaderCommands.ENGINE, numbering()), outcome);
             }
             return response;
         });

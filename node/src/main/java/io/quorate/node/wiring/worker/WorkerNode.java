@@ -124,7 +124,11 @@ final class WorkerNode implements Supervisor.Instance {
         this.audit = new AuditLog(
                 options.directory().audit(), options.node().config().security().audit());
         this.authenticator = Authenticator.on(vertx, context, audit, options.mostExposedHost());
-        this.events = new LinkEvents(loop, authenticator, health.monitor.peers);
+        this.events = new LinkEvents(
+                loop,
+                authenticator,
+                health.monitor.peers,
+                () -> health.redis.current().numbering());
         relay.attach(loop);
         this.parameters = new RedisParameters(
                 vertx, secure.controllers(), loop, health, events::controllers, this::sendHeartbeat);
