@@ -4,6 +4,7 @@ import { html } from "./vendor/htm-preact-standalone.js";
 import { dateTime } from "./format.js";
 import { Card, Table, Text } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
+import { accessOf, rightsOf } from "./session.js";
 
 const POLL_MILLIS = 10_000;
 
@@ -19,7 +20,8 @@ const MODES = {
  *   tokens: Record<string, { user: string, ends: string }> }} Access
  */
 
-export function AccessView() {
+/** @param {import("./overview.js").ViewProperties} properties */
+export function AccessView({ db, rights }) {
   /** @type {import("./poll.js").Polled<Access>} */
   const polled = usePoll(() => getJson("/admin/access"), POLL_MILLIS);
   const access = polled.value;
@@ -27,7 +29,7 @@ export function AccessView() {
     <${PollStatus} polled=${polled} />
     ${access && html`
       <p class="notice ${MODES[access.security]?.[0]}"><b>Security is ${access.security}.</b> ${MODES[access.security]?.[1]}</p>
-      <div class="halves"><${Users} access=${access} /><${Roles} roles=${access.roles} /></div>`}
+      <div class="halves"><${Users} access=${access} /><${Roles} roles=${access.roles} db=${db} sharded=${rights.sharded} /></div>`}
   </div>`;
 }
 
@@ -47,13 +49,14 @@ function Users({ access: { users, tokens } }) {
   <//>`;
 }
 
-/** @param {{ roles: Access["roles"] }} properties */
-function Roles({ roles }) {
+/** @param {{ roles: Access["roles"], db: number, sharded?: number }} properties */
+function Roles({ roles, db, sharded }) {
   return html`<${Card} title="Roles" aside=${html`<p class="hint">Change them with <code>quorate role</code></p>`}>
-    <${Table} label="Roles" columns=${["Role", "Grants"]}>
+    <${Table} label="Roles" columns=${["Role", "Grants", `In database ${db}`]}>
       ${Object.entries(roles).map(([name, grants]) => html`<tr>
         <th scope="row">${name}</th>
         <td>${grants.map((grant) => html`<code class="grant"><${Text} text=${grant} /></code> `)}</td>
+        <td>${accessOf(rightsOf(grants, sharded).in(db)) ?? html`<span class="muted">no keys</span>`}</td>
       </tr>`)}
     <//>
   <//>`;

@@ -2,7 +2,7 @@
 
 import { html } from "./vendor/htm-preact-standalone.js";
 import { clockTime, latency, rounded } from "./format.js";
-import { KeyName } from "./names.js";
+import { KeyName, keyOf, nameOf } from "./names.js";
 import { useOverview } from "./overview.js";
 import { Card, Table } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
@@ -11,19 +11,28 @@ import { hrefOf, keyHref } from "./route.js";
 const POLL_MILLIS = 3_000;
 const MAX_HOT_ROWS = 10;
 
+/** A longer name may have been cut, so it gets no link. */
+const MAX_LINKED_CHARS = 1_024;
+
 /**
- * @typedef {{ key?: string, keyBase64?: string, partition: number, perSecond: number }} Hot
- * @typedef {{ key?: string, keyBase64?: string, partition: number, timeMillis: number, operation: string, commands: number,
+ * @typedef {{ db?: number, key?: string, keyBase64?: string, partition: number, perSecond: number }} Hot
+ * @typedef {{ db?: number, key?: string, keyBase64?: string, partition: number, timeMillis: number, operation: string, commands: number,
  *   gateway: string, leader: string, waitingMicros: number, retriedMicros: number, leaderMicros: number }} Slow
  * @typedef {{ keys: Hot[], partitions: Hot[], slowest: Slow[], unreported: string[] }} Activity
  */
 
-export function ActivityView() {
+/** @param {import("./overview.js").ViewProperties} properties */
+export function ActivityView({ db, query }) {
+  const path = `/admin/activity${query.has("only") ? `?db=${db}` : ""}`;
   /** @type {import("./poll.js").Polled<Activity>} */
-  const polled = usePoll(() => getJson("/admin/activity"), POLL_MILLIS);
+  const polled = usePoll(() => getJson(path), POLL_MILLIS, [path]);
   const { keys = [], partitions = [], slowest = [], unreported = [] } = polled.value ?? {};
   const period = html`<p class="hint">Sampled over 10 to 20 s</p>`;
   return html`<div class="wide state">
+    <label class="check">
+      <input type="checkbox" checked=${query.has("only")} onChange=${() => location.assign(hrefOf("activity", { only: query.has("only") ? null : "yes" }))} />
+      Only the keys of database ${db}
+    </label>
     <${PollStatus} polled=${polled} />
     ${unreported.length > 0 && html`<p class="notice warn" role="status">
       <b>Incomplete.</b> There is no report from ${unreported.join(", ")}, so requests that were sent there are missing.
@@ -31,11 +40,11 @@ export function ActivityView() {
     ${polled.value && html`
       <div class="halves">
         <${Card} title="Hottest keys" name="hot" aside=${period}>
-          <${HotTable} label="Key" rows=${keys} nameOf=${(/** @type {Hot} */ hot) => html`<${KeyLink} of=${hot} />`}
+          <${HotTable} label="Key" rows=${keys} labelOf=${(/** @type {Hot} */ hot) => html`<${KeyLink} of=${hot} />`}
             empty=${partitions.length > 0 ? "None of the keys that you may read stands out." : "No recent requests."} />
         <//>
         <${Card} title="Hottest partitions" name="hot" aside=${period}>
-          <${HotTable} label="Partition" rows=${partitions} nameOf=${PartitionLink} empty="No recent requests." />
+          <${HotTable} label="Partition" rows=${partitions} labelOf=${PartitionLink} empty="No recent requests." />
         <//>
       </div>
       <${Card} title="Slowest requests" name="slow" aside=${html`<p class="hint">Of the last one to two minutes</p>`}>
@@ -69,10 +78,14 @@ function Transactions() {
   <//>`;
 }
 
-/** @param {{ of: { key?: string, keyBase64?: string } }} properties */
-function KeyLink({ of: { key, keyBase64 } }) {
-  const stored = keyBase64 ? { keyBase64 } : key;
-  return stored && html`<a class="mono clamped" href=${keyHref(stored)}><${KeyName} name=${stored} /></a>`;
+/** @param {{ of: Hot | Slow }} properties */
+function KeyLink({ of }) {
+  if (of.key === undefined && !of.keyBase64) {
+    return null;
+  }
+  const key = keyOf(of);
+  const href = of.db === undefined || nameOf(key).length > MAX_LINKED_CHARS ? undefined : keyHref(of.db, key);
+  return html`<a class="mono clamped" href=${href}><${KeyName} name=${key} /></a>${of.db !== undefined && html` <span class="muted nowrap">in database ${of.db}</span>`}`;
 }
 
 /** @param {{ partition: number }} properties */
@@ -80,14 +93,14 @@ function PartitionLink({ partition }) {
   return html`<a href=${hrefOf("cluster", { partition: String(partition) })} aria-label="Partition ${partition}">${partition}</a>`;
 }
 
-/** @param {{ label: string, rows: Hot[], nameOf: (hot: Hot) => unknown, empty: string }} properties */
-function HotTable({ label, rows, nameOf, empty }) {
+/** @param {{ label: string, rows: Hot[], labelOf: (hot: Hot) => unknown, empty: string }} properties */
+function HotTable({ label, rows, labelOf, empty }) {
   if (rows.length === 0) {
     return html`<p class="muted">${empty}</p>`;
   }
   return html`<${Table} label="Requests by ${label.toLowerCase()}" columns=${[label, "Requests per second"]}>
     ${rows.slice(0, MAX_HOT_ROWS).map((hot) => html`<tr>
-      <th scope="row">${nameOf(hot)}</th>
+      <th scope="row">${labelOf(hot)}</th>
       <td class="nowrap numbers">
         <span class="share" aria-hidden="true"><i class="leads" style=${{ width: `${(100 * hot.perSecond) / rows[0].perSecond}%` }}></i></span>
         ${rounded(hot.perSecond)}

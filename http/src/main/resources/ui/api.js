@@ -5,6 +5,8 @@ import { shortened } from "./format.js";
 const TIMEOUT_MILLIS = 15_000;
 const COUNTING_MILLIS = 125_000;
 const PREVIEW_CHARS = 160;
+/** A longer URL is sent in the body of a request. */
+const MAX_URL_CHARS = 16_000;
 /** A process hears of a new session a moment after it began, and refuses it until then. */
 const HEARING_MILLIS = 200;
 const MOST_TRIES = 10;
@@ -108,7 +110,7 @@ async function request(path, options = {}) {
   const started = performance.now();
   let response;
   try {
-    response = await fetch(path, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS), ...options });
+    response = await send(path, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS), ...options });
   } catch (failure) {
     throw new Problem(0, {
       title: "No response",
@@ -125,6 +127,13 @@ async function request(path, options = {}) {
   }
   const document = await problemOf(response);
   throw Object.assign(new Problem(response.status, document), { response, document });
+}
+
+/** A URL cannot have a long key or cursor, and a browser would take the keys `.` and `..` for relative paths. */
+function send(path, { method = "GET", body = "", ...options }) {
+  return path.length > MAX_URL_CHARS || /\/\.\.?\?/.test(path)
+    ? fetch("/request", { ...options, method: "POST", headers: { ...options.headers, "Quorate-Method": method }, body: new Blob([path, "\n", body]) })
+    : fetch(path, { ...options, method, body: method === "GET" ? undefined : body });
 }
 
 /** The document of an answer that is a problem, whatever its body is. */
@@ -152,20 +161,7 @@ export async function events() {
   return (await (await ask("/ui/api/events")).json()).events;
 }
 
-/** A key as part of a path: a text, or an object with keyBase64 when it is none. */
-function pathOf(key) {
-  if (typeof key === "string") {
-    if (key === "." || key === "..") {
-      throw new Problem(0, {
-        title: "A browser cannot request this key",
-        detail: "Browsers treat it as a relative path segment. Use curl --path-as-is against a worker.",
-        outcome: "not_applied",
-      });
-    }
-  }
-  return encoded(key);
-}
-
+/** A text, or an object with keyBase64, as part of a URL. */
 function encoded(key) {
   if (typeof key !== "object") {
     return encodeURIComponent(key.toWellFormed?.() ?? key);
@@ -173,10 +169,9 @@ function encoded(key) {
   return [...atob(key.keyBase64)].map((c) => "%" + c.charCodeAt(0).toString(16).padStart(2, "0")).join("");
 }
 
-function kv(key, parameters) {
-  const query = queryOf(parameters);
-  return `/ui/api/kv/${pathOf(key)}${query && "?" + query}`;
-}
+const urlOf = (route) => (db, key, parameters) => `/ui/api/${route}/${encoded(key)}?${queryOf({ db, emptyKey: key === "", ...parameters })}`;
+const kv = urlOf("kv");
+const collections = urlOf("collections");
 
 /**
  * Replaces a version of a key, and keeps its TTL unless `ttlMillis` is given. Fails if the key has changed since, unless `isForced`.
@@ -184,11 +179,11 @@ function kv(key, parameters) {
  * @param value text, or also bytes if there is a content type
  * @param options `replaces` is the version that was read, or null if the key was missing
  */
-export async function write(key, value, options) {
+export async function write(db, key, value, options) {
   const { contentType, worker, explain, ttlMillis } = options;
   const started = performance.now();
   const ttl = ttlMillis ? ttlOf(ttlMillis) : "keep";
-  const response = await ask(kv(key, { worker, explain, ttl, raw: Boolean(contentType) }), {
+  const response = await ask(kv(db, key, { worker, explain, ttl, raw: Boolean(contentType) }), {
     method: "PUT",
     headers: {
       ...(contentType ? { "Content-Type": contentType } : JSON_TYPE),
@@ -204,14 +199,14 @@ const ttlOf = (millis) => (millis < Infinity ? `${millis}ms` : "none");
 const conditionOf = ({ replaces, isForced }) => (isForced ? {} : replaces ? { "If-Match": `"${replaces.revision}"` } : { "If-None-Match": "*" });
 
 /** Changes the TTL of a key. Infinity removes it. */
-export async function expire(key, ttlMillis) {
-  await ask(kv(key, { ttl: ttlOf(ttlMillis) }), { method: "PATCH", headers: JSON_TYPE });
+export async function expire(db, key, ttlMillis) {
+  await ask(kv(db, key, { ttl: ttlOf(ttlMillis) }), { method: "PATCH", headers: JSON_TYPE });
 }
 
 /** Sends a part of an upload. Only the last one has options, which are those of {@link write}. */
-export async function writePart(key, upload, part, elements, options) {
+export async function writePart(db, key, upload, part, elements, options) {
   const expiry = options?.ttlMillis ? { ttl: ttlOf(options.ttlMillis) } : { expiresMillis: options?.replaces?.expiresMillis };
-  await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ upload, part, more: !options, ...expiry })}`, {
+  await ask(collections(db, key, { upload, part, more: !options, ...expiry }), {
     method: "PUT",
     headers: { ...JSON_TYPE, ...(options && conditionOf(options)) },
     body: JSON.stringify({ elements }),
@@ -219,10 +214,10 @@ export async function writePart(key, upload, part, elements, options) {
 }
 
 /** Reads a key from a worker, with who answered and how. */
-export async function read(key, worker, consistency) {
+export async function read(db, key, worker, consistency) {
   const started = performance.now();
   // The error for a collection describes it as a successful read would.
-  const { response, document } = await ask(kv(key, { worker, consistency })).then(
+  const { response, document } = await ask(kv(db, key, { worker, consistency })).then(
     async (response) => ({ response, document: await response.json() }),
     (problem) => (problem.document?.collection ? problem : Promise.reject(problem)),
   );
@@ -241,19 +236,19 @@ export async function read(key, worker, consistency) {
 }
 
 /** Reads a key linearizably; null if it does not exist. */
-export function readIfPresent(key, worker = "") {
-  return read(key, worker).catch((problem) => (problem.status === NOT_FOUND ? null : Promise.reject(problem)));
+export function readIfPresent(db, key, worker = "") {
+  return read(db, key, worker).catch((problem) => (problem.status === NOT_FOUND ? null : Promise.reject(problem)));
 }
 
 /** A page of the elements of a collection. */
-export async function elements(key, cursor, limit) {
-  return exactJson(await ask(`/ui/api/collections/${pathOf(key)}?${queryOf({ cursor, limit })}`));
+export async function elements(db, key, cursor, limit) {
+  return exactJson(await ask(collections(db, key, { cursor, limit })));
 }
 
 /** Removes the first of two elements, and adds the second if there is one. A list also needs the index. */
-export async function editElement(key, index, pair) {
+export async function editElement(db, key, index, pair) {
   const changed = { title: "Not changed", detail: "The element has changed since it was shown.", outcome: "not_applied" };
-  await ask(`/ui/api/collections/${pathOf(key)}?index=${index}`, { method: "POST", headers: JSON_TYPE, body: JSON.stringify({ elements: pair }) })
+  await ask(collections(db, key, { index }), { method: "POST", headers: JSON_TYPE, body: JSON.stringify({ elements: pair }) })
     .catch((problem) => Promise.reject(problem.status === CONDITION_FAILED ? new Problem(problem.status, changed) : problem));
 }
 
@@ -263,23 +258,23 @@ function expiryOf(left) {
 }
 
 /** Deletes a key, and returns whether it existed. With a revision, it fails if the key has changed. */
-export async function remove(key, worker, revision) {
-  const response = await ask(kv(key, { worker }), { method: "DELETE", headers: { ...JSON_TYPE, ...(revision && conditionOf({ replaces: { revision } })) } });
+export async function remove(db, key, worker, revision) {
+  const response = await ask(kv(db, key, { worker }), { method: "DELETE", headers: { ...JSON_TYPE, ...(revision && conditionOf({ replaces: { revision } })) } });
   return response.headers.get("Quorate-Existed") === "true";
 }
 
 /** Deletes a page of the keys with a prefix. */
-export async function removeSome(prefix, cursor) {
-  return (await ask(`/ui/api/kv?${queryOf({ prefix, cursor, confirm: "yes" })}`, { method: "DELETE", headers: JSON_TYPE })).json();
+export async function removeSome(db, prefix, cursor) {
+  return (await ask(`/ui/api/kv?${queryOf({ db, prefix, cursor, confirm: "yes" })}`, { method: "DELETE", headers: JSON_TYPE })).json();
 }
 
 function asked(response) {
   return response.headers.get("Quorate-Asked");
 }
 
-/** A page of the cluster's keys that begin with a prefix, and when they expire by the clock here. */
-export async function list(prefix, cursor, limit, delimiters, oneDatabase = false) {
-  const page = await (await ask(`/ui/api/kv?${queryOf({ prefix, cursor, limit, delimiters, oneDatabase: oneDatabase && "true" })}`)).json();
+/** A page of a database's keys that begin with a prefix, and when they expire by the clock here. */
+export async function list(db, prefix, cursor, limit, delimiters) {
+  const page = await (await ask(`/ui/api/kv?${queryOf({ db, prefix, cursor, limit, delimiters })}`)).json();
   const prefixes = page.prefixes?.map((group) => group.prefix ?? { keyBase64: group.prefixBase64 });
   return { cursor: page.cursor, prefixes, items: page.items.map(itemOf) };
 }
@@ -294,19 +289,19 @@ function itemOf(item) {
   };
 }
 
-/** How many keys of the cluster begin with a prefix. */
-export async function count(prefix, oneDatabase = false) {
-  return (await (await ask(`/ui/api/kv?${queryOf({ prefix, count: "true", oneDatabase: oneDatabase && "true" })}`, { signal: AbortSignal.timeout(COUNTING_MILLIS) })).json()).count;
+/** How many keys of a database begin with a prefix. */
+export async function count(db, prefix) {
+  return (await (await ask(`/ui/api/kv?${queryOf({ db, prefix, count: "true" })}`, { signal: AbortSignal.timeout(COUNTING_MILLIS) })).json()).count;
 }
 
 /** A page of the keys that the replicas of one worker have, by name alone. */
-export async function keysOf(worker, prefix, cursor, limit) {
-  const page = await (await ask(`/ui/api/keys?${queryOf({ worker, prefix, cursor, limit })}`)).json();
+export async function keysOf(db, worker, prefix, cursor, limit) {
+  const page = await (await ask(`/ui/api/keys?${queryOf({ db, worker, prefix, cursor, limit })}`)).json();
   return { ...page, items: page.keys.map((key) => ({ key })) };
 }
 
 export function queryOf(parameters) {
-  return Object.entries(parameters).filter(([, value]) => value).map(([name, value]) => `${name}=${encoded(value)}`).join("&");
+  return Object.entries(parameters).filter(([, value]) => value || value === 0).map(([name, value]) => `${name}=${encoded(value)}`).join("&");
 }
 
 /** The content type of a JSON document. */
@@ -326,13 +321,7 @@ export function previewOf({ value, valueBase64, collection }) {
   return shortened(value ?? `base64:${valueBase64}`, PREVIEW_CHARS);
 }
 
-/** The workers for somebody who does not see how the cluster stands: by the map, which everybody may read. */
-export async function workersOfMap() {
-  const { workers } = await (await ask("/map")).json();
-  return Object.keys(workers).map((id) => ({ id, status: "up" }));
-}
-
 /** Which partition a key is in, and who keeps it. */
-export async function locate(key) {
-  return (await ask(`/map?key=${encoded(key)}`)).json();
+export async function locate(db, key) {
+  return (await ask(`/map?db=${db}&key=${encoded(key)}`)).json();
 }

@@ -1,14 +1,15 @@
 /** The page: it asks how the cluster stands every second while it is seen, and draws what changed. */
 
-import { html, render, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
+import { html, render, useEffect, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import { AccessView } from "./access.js";
 import { ActivityView } from "./activity.js";
 import * as api from "./api.js";
 import { BackupsView } from "./backups.js";
 import { decode, headlineOf, recount } from "./cluster.js";
 import { DataView } from "./data.js";
+import { DatabaseSelector, selectedDatabase } from "./database.js";
 import { OverviewView } from "./overview.js";
-import { redisDatabaseOf } from "./redis.js";
+import { getJson, PollStatus, usePoll } from "./poll.js";
 import { hasUnsavedWork, hrefOf, useRoute } from "./route.js";
 import { SearchView } from "./search.js";
 import { Account, Limits, rightsOf, SignIn, useSession } from "./session.js";
@@ -17,12 +18,12 @@ import { ClusterView } from "./topology.js";
 
 const VIEWS = [
   { path: "", title: "Overview", View: OverviewView, isAllowed: () => true },
-  { path: "data", title: "Data", View: DataView, isAllowed: ({ reads }) => reads.length > 0 },
-  { path: "search", title: "Search", View: SearchView, isAllowed: ({ reads }) => reads.length > 0 },
+  { path: "data", title: "Data", View: DataView, needsDatabase: true, isAllowed: ({ databases }) => databases.length > 0 },
+  { path: "search", title: "Search", View: SearchView, needsDatabase: true, isAllowed: ({ databases }) => databases.length > 0 },
   { path: "cluster", title: "Cluster", View: ClusterView, isAllowed: ({ monitor }) => monitor },
-  { path: "activity", title: "Activity", View: ActivityView, isAllowed: ({ monitor }) => monitor },
+  { path: "activity", title: "Activity", View: ActivityView, needsDatabase: true, isAllowed: ({ monitor }) => monitor },
   { path: "backups", title: "Backups", View: BackupsView, isAllowed: ({ monitor }) => monitor },
-  { path: "access", title: "Access", View: AccessView, isAllowed: ({ admin }) => admin },
+  { path: "access", title: "Access", View: AccessView, needsDatabase: true, isAllowed: ({ admin }) => admin },
 ];
 
 const POLL_MILLIS = 1_000;
@@ -30,16 +31,16 @@ const POLL_MILLIS = 1_000;
 const MANY_PARTITIONS = 2_048;
 const SLOW_POLL_MILLIS = 5_000;
 
-/** Asks how the cluster stands; who may not see that gets to know its workers alone. */
+/** Asks how the cluster stands; who may not see that only learns whether the session lasts. */
 async function look(before, monitor) {
   if (!monitor) {
     await api.stillSignedIn();
-    return before.workers?.length > 0 && !before.cluster ? before : { workers: await api.workersOfMap() };
+    return before.cluster ? {} : before;
   }
   const answer = await api.cluster(before.tag);
   if (answer) {
     const cluster = decode(answer.document, before.cluster);
-    return { tag: answer.tag, cluster, workers: cluster.workers };
+    return { tag: answer.tag, cluster };
   }
   const { cluster } = before;
   return cluster.counts.healthy < cluster.partitions.length ? { ...before, cluster: recount(cluster, cluster) } : before;
@@ -100,32 +101,38 @@ function App() {
 }
 
 function Page({ session, onSession }) {
-  const rights = rightsOf(session);
+  // Everybody may read the map.
+  const map = usePoll(() => getJson("/map"), SLOW_POLL_MILLIS, [], true);
+  const rights = useMemo(() => rightsOf(session.grants, map.value?.shardedDatabase), [session, map.value?.shardedDatabase]);
   const { seen, lostSince, problem } = useCluster(rights.monitor);
   const { view: path, query } = useRoute();
   const view = VIEWS.find((each) => each.path === path);
-  const { cluster, workers = [] } = seen;
+  const { cluster } = seen;
+  const workers = cluster?.workers ?? Object.keys(map.value?.workers ?? {}).map((id) => ({ id, status: "up" }));
+  const db = selectedDatabase(query, rights);
+  const obstacle = !view ? "There is no such view."
+    : view.needsDatabase && !map.value ? html`<${PollStatus} polled=${map} />`
+    : map.value && db === undefined ? "There is no such database. Select one from 0 to 255."
+    : !view.isAllowed(rights) && "Your roles do not allow this view.";
   const headline = headlineOfPage(cluster, lostSince !== null, rights.monitor);
   useTitle(headline, path && view?.title);
-  const dataPrefix = redisDatabaseOf(workers) && rights.reads.includes("") ? `{redis:${redisDatabaseOf(workers)}}` : "";
   const skip = (event) => {
     event.preventDefault();
     document.getElementById("content").focus();
   };
   return html`
     <a class="skip" href="#content" onClick=${skip}>Skip to the content</a>
-    <${Header} cluster=${cluster} dataPrefix=${dataPrefix} headline=${headline} views=${VIEWS.filter(({ isAllowed }) => isAllowed(rights))} view=${view}>
+    <${Header} cluster=${cluster} selector=${map.value && html`<${DatabaseSelector} db=${db} rights=${rights} />`}
+      headline=${headline} views=${VIEWS.filter(({ isAllowed }) => isAllowed(rights))} view=${view}>
       <${Account} session=${session} onChange=${onSession} />
     <//>
     ${lostSince !== null && html`<${Lost} since=${lostSince} problem=${problem} stale=${cluster !== undefined} />`}
     ${cluster?.controller.open && html`<p class="limits warn-text">
       Authentication is not required: anyone who can reach this cluster can read and change everything. See <code>docs/security.md</code>.
     </p>`}
-    <${Limits} rights=${rights} />
+    ${db !== undefined && html`<${Limits} db=${db} rights=${rights} />`}
     <main id="content" tabindex="-1" class="is-${view?.title.toLowerCase()} ${lostSince === null ? "" : "stale"}">
-      ${view?.isAllowed(rights)
-        ? html`<${view.View} cluster=${cluster} workers=${workers} rights=${rights} query=${query} />`
-        : html`<p class="wide empty">${view ? "Your roles do not allow this view." : "There is no such view."}</p>`}
+      ${obstacle ? html`<div class="wide empty">${obstacle}</div>` : html`<${view.View} db=${db} cluster=${cluster} workers=${workers} rights=${rights} query=${query} />`}
     </main>`;
 }
 
@@ -137,13 +144,14 @@ function headlineOfPage(cluster, lost, monitor) {
   return cluster ? headlineOf(cluster) : monitor ? { tone: "busy", text: "Connecting…" } : null;
 }
 
-function Header({ cluster, dataPrefix, headline, views, view, children }) {
+function Header({ cluster, selector, headline, views, view, children }) {
   return html`<header>
     <img src="/ui/icon.svg" alt="" width="32" height="32" />
     <h1>Quorate</h1>
     <nav class="views" aria-label="Views">
-      ${views.map((each) => html`<a href=${hrefOf(each.path, each.path === "data" ? { prefix: dataPrefix || null } : {})} aria-current=${each === view ? "page" : null}>${each.title}</a>`)}
+      ${views.map((each) => html`<a href=${hrefOf(each.path)} aria-current=${each === view ? "page" : null}>${each.title}</a>`)}
     </nav>
+    ${selector}
     ${cluster && html`<p class="muted cluster">
       <span>controller <b>${cluster.controller.id}</b></span>
       ${cluster.controller.cluster && html`<span class="uuid">cluster <code>${cluster.controller.cluster.slice(0, 8)}</code></span>`}

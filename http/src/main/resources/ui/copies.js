@@ -11,7 +11,7 @@ const MOST_WORKERS = 12;
 const REFUSALS = { 403: "permission denied", 404: "no such key", 421: "no replica yet", 503: "unreachable", 504: "timed out" };
 
 /** @param wanted the key that was last written or opened elsewhere on the page */
-export function Copies({ workers, partitions, prefix, wanted }) {
+export function Copies({ db, workers, partitions, prefix, wanted }) {
   const [key, setKey] = useState("");
   const [{ place, problem }, setFound] = useState({});
   const [answers, setAnswers] = useState({});
@@ -20,14 +20,14 @@ export function Copies({ workers, partitions, prefix, wanted }) {
 
   const look = async () => {
     const mine = ++round.current;
-    const found = key === "" ? {} : await api.locate(fromInput(key)).then((located) => ({ place: located }), (failed) => ({ problem: failed }));
+    const found = key === "" ? {} : await api.locate(db, fromInput(key)).then((located) => ({ place: located }), (failed) => ({ problem: failed }));
     if (mine !== round.current) {
       return;
     }
     setFound(found);
     setAnswers({});
     holdersOf(found.place).forEach(async (id) => {
-      const answer = await api.read(fromInput(key), id, "local").catch((failed) => ({ problem: failed }));
+      const answer = await api.read(db, fromInput(key), id, "local").catch((failed) => ({ problem: failed }));
       setAnswers((before) => (mine === round.current ? { ...before, [id]: answer } : before));
     });
   };
@@ -35,7 +35,7 @@ export function Copies({ workers, partitions, prefix, wanted }) {
   useEffect(() => {
     const timer = setTimeout(look, TYPING_MILLIS);
     return () => clearTimeout(timer);
-  }, [key, wanted, now?.term, now?.leader, now?.state]);
+  }, [db, key, wanted, now?.term, now?.leader, now?.state]);
 
   const submit = (event) => {
     event.preventDefault();

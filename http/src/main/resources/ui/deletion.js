@@ -4,13 +4,13 @@ import { html, useState } from "./vendor/htm-preact-standalone.js";
 import { CONDITION_FAILED, remove } from "./api.js";
 import { Failure, Results, useRequest } from "./parts.js";
 
-/** @param {{ name: import("./names.js").Key, revision: string, worker?: string, onDone: (notice?: string) => void }} properties */
-export function Deletion({ name, revision, worker, onDone }) {
+/** @param {{ db: number, name: import("./names.js").Key, revision: string, worker?: string, onDone: (notice?: string) => void }} properties */
+export function Deletion({ db, name, revision, worker, onDone }) {
   const [isForced, setForced] = useState(false);
   const [state, run] = useRequest();
   const confirm = () => run(async () => {
     try {
-      onDone((await remove(name, worker, isForced ? undefined : revision)) ? "Deleted." : "The key was already gone.");
+      onDone((await remove(db, name, worker, isForced ? undefined : revision)) ? "Deleted." : "The key was already gone.");
     } catch (problem) {
       if (/** @type {import("./api.js").Problem} */ (problem).status !== CONDITION_FAILED) {
         throw problem;
@@ -21,7 +21,7 @@ export function Deletion({ name, revision, worker, onDone }) {
   return html`
     ${isForced && html`<p class="notice warn" role="alert"><b>Not deleted.</b> The key has changed since revision <code>${revision}</code> was shown.</p>`}
     <p class="confirm">
-      <span>${isForced ? "Delete it, whatever it holds now?" : html`Delete revision <code>${revision}</code> of this key?`}</span>
+      <span>${isForced ? "Delete it, whatever it holds now?" : html`Delete revision <code>${revision}</code> of this key in database ${db}?`}</span>
       <button type="button" class="danger" disabled=${state.busy} onClick=${confirm}>${isForced ? "Delete anyway" : "Delete"}</button>
       <button type="button" onClick=${() => onDone()}>Cancel</button>
     </p>

@@ -24,10 +24,10 @@ const CHUNK_BYTES = 16 << 10;
  */
 
 /**
- * @param {{ name: import("./names.js").Key, base: Version | null, onDone: (notice?: string) => void }} properties
+ * @param {{ db: number, name: import("./names.js").Key, base: Version | null, onDone: (notice?: string) => void }} properties
  *   `base` is null to create the key
  */
-export function Editor({ name, base, onDone }) {
+export function Editor({ db, name, base, onDone }) {
   const original = useMemo(() => draftOf(bytesOf(base ?? {})), []);
   const [draft, setDraft] = useState(original);
   const [file, setFile] = useState(/** @type {{ name: string, type: string } | null} */ (null));
@@ -51,13 +51,13 @@ export function Editor({ name, base, onDone }) {
     }
     try {
       const options = { replaces, isForced: conflict?.isRepeated, contentType, ttlMillis: parseTtl(ttl) };
-      await (mine.length > PART_BYTES ? writeInParts(name, mine, options) : write(name, contentType ? mine : textOf(mine), options));
+      await (mine.length > PART_BYTES ? writeInParts(db, name, mine, options) : write(db, name, contentType ? mine : textOf(mine), options));
       onDone("Saved.");
     } catch (problem) {
       if (/** @type {import("./api.js").Problem} */ (problem).status !== CONDITION_FAILED) {
         throw problem;
       }
-      setConflict({ theirs: await readIfPresent(name), mine, isRepeated: conflict !== null });
+      setConflict({ theirs: await readIfPresent(db, name), mine, isRepeated: conflict !== null });
     }
   });
 
@@ -117,11 +117,12 @@ function BothVersions({ theirs, mine, isRepeated }) {
 }
 
 /**
+ * @param {number} db
  * @param {import("./names.js").Key} name
  * @param {Uint8Array} bytes
  * @param {{ contentType: string | null }} options as for {@link write}
  */
-async function writeInParts(name, bytes, options) {
+async function writeInParts(db, name, bytes, options) {
   const upload = crypto.getRandomValues(new BigUint64Array(1))[0].toString(16).padStart(16, "0");
   for (let from = 0; from < bytes.length; from += PART_BYTES) {
     const to = Math.min(bytes.length, from + PART_BYTES);
@@ -130,6 +131,6 @@ async function writeInParts(name, bytes, options) {
     for (let offset = from; offset < to; offset += CHUNK_BYTES) {
       elements.push({ offset, bytesBase64: toBase64(bytes.subarray(offset, offset + CHUNK_BYTES)) });
     }
-    await writePart(name, upload, from / PART_BYTES, elements, to === bytes.length ? options : undefined);
+    await writePart(db, name, upload, from / PART_BYTES, elements, to === bytes.length ? options : undefined);
   }
 }

@@ -23,9 +23,9 @@ function draftsOf(element) {
 /**
  * An entry of a stream can only be removed. A field keeps its TTL unless another is entered.
  *
- * @param {{ name: import("./names.js").Key, element: Element, index: number, onDone: (notice?: string) => void }} properties
+ * @param {{ db: number, name: import("./names.js").Key, element: Element, index: number, onDone: (notice?: string) => void }} properties
  */
-export function ElementEditor({ name, element, index, onDone }) {
+export function ElementEditor({ db, name, element, index, onDone }) {
   const original = useMemo(() => draftsOf(element), []);
   /** @type {[Drafts, (drafts: Drafts) => void]} */
   const [drafts, setDrafts] = useState(original);
@@ -43,7 +43,7 @@ export function ElementEditor({ name, element, index, onDone }) {
       const millis = parseTtl(ttl);
       const expiresMillis = millis === undefined ? element.expiresMillis : Date.now() - clockAheadMillis + millis;
       const edited = Object.fromEntries(parts.map(([part, draft]) => [`${part}Base64`, toBase64(bytesOfDraft(draft))]));
-      await editElement(name, index, [element, expiresMillis < Infinity ? { ...edited, expiresMillis } : edited]);
+      await editElement(db, name, index, [element, expiresMillis < Infinity ? { ...edited, expiresMillis } : edited]);
       onDone("Saved.");
     });
   };
@@ -53,7 +53,7 @@ export function ElementEditor({ name, element, index, onDone }) {
     ${drafts.field && html`<${TtlField} value=${ttl} placeholder="unchanged" onChange=${setTtl} />`}
     <p class="confirm">
       ${!isEntry && html`<button class="primary" disabled=${state.busy}>Save</button>`}
-      <button type="button" class="danger" disabled=${state.busy} onClick=${() => run(() => editElement(name, index, [element]).then(() => onDone("Removed.")))}>Remove element</button>
+      <button type="button" class="danger" disabled=${state.busy} onClick=${() => run(() => editElement(db, name, index, [element]).then(() => onDone("Removed.")))}>Remove element</button>
       <button type="button" onClick=${() => onDone()}>Cancel</button>
     </p>
     <${Results}>${state.problem && html`<${Failure} problem=${state.problem} />`}<//>

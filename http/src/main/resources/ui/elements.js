@@ -17,11 +17,11 @@ const MAX_FIELDS = 20;
 /** @typedef {{ cursor?: string, before: number, revision?: string }} Position */
 /** @typedef {false | ((edited: { element: Element, index: number }) => void)} OnEdit */
 
-/** @param {{ name: import("./names.js").Key, changes?: number, onEdit?: OnEdit }} properties */
-export function Elements({ name, changes, onEdit }) {
+/** @param {{ db: number, name: import("./names.js").Key, changes?: number, onEdit?: OnEdit }} properties */
+export function Elements({ db, name, changes, onEdit }) {
   const [trail, setTrail] = useState(/** @type {Position[]} */ ([{ before: 0 }]));
   const { cursor, before, revision } = trail[trail.length - 1];
-  const polled = usePoll(() => elements(name, cursor, PAGE_SIZE), POLL_MILLIS, [cursor, changes], true);
+  const polled = usePoll(() => elements(db, name, cursor, PAGE_SIZE), POLL_MILLIS, [cursor, changes], true);
   const page = polled.value;
   const count = page?.elements.length ?? 0;
   const next = () => setTrail([...trail, { cursor: page.cursor, before: before + count, revision: page.revision }]);

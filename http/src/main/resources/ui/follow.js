@@ -21,13 +21,13 @@ const CHANGES = ["put", "delete", "expire"];
  * @param tell onChange(change), onState({ phase, … }) and onMissed(detail) are called
  * @returns ends it
  */
-export function follow(prefix, tell) {
+export function follow(db, prefix, tell) {
   const stop = new AbortController();
-  run(prefix, stop.signal, tell);
+  run({ db, prefix }, stop.signal, tell);
   return () => stop.abort();
 }
 
-async function run(prefix, stopped, tell) {
+async function run(keys, stopped, tell) {
   let position = null;
   let ends = 0;
   tell.onState({ phase: "asking" });
@@ -43,7 +43,7 @@ async function run(prefix, stopped, tell) {
         tell.onChange(line);
       }
     };
-    const problem = await stay(prefix, position, stopped, take);
+    const problem = await stay(keys, position, stopped, take);
     if (problem && isRefusal(problem)) {
       await stillSignedIn().catch(() => {});
     }
@@ -68,7 +68,7 @@ function isFinal({ status }) {
 }
 
 /** Reads one answer for as long as it goes on; answers the problem with which it ended, if there was one. */
-async function stay(prefix, position, stopped, take) {
+async function stay(keys, position, stopped, take) {
   const request = new AbortController();
   const leave = () => request.abort();
   let timer;
@@ -79,7 +79,7 @@ async function stay(prefix, position, stopped, take) {
   stopped.addEventListener("abort", leave);
   heard();
   try {
-    const response = await fetch(`/ui/api/watch?${queryOf({ prefix, from: position })}`, {
+    const response = await fetch(`/ui/api/watch?${queryOf({ ...keys, from: position })}`, {
       cache: "no-store",
       headers: { Accept: "application/x-ndjson" },
       signal: request.signal,

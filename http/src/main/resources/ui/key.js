@@ -4,10 +4,11 @@ import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalon
 import { DOCUMENT, isChunked, previewOf, readIfPresent } from "./api.js";
 import { bytesOf } from "./bytes.js";
 import { Contents, readLarge } from "./contents.js";
+import { OtherDatabase } from "./database.js";
 import { Deletion } from "./deletion.js";
 import { Editor } from "./editor.js";
 import { ElementEditor } from "./element-editor.js";
-import { KeyName, nameOf } from "./names.js";
+import { covers, KeyName, nameOf } from "./names.js";
 import { Card, Facts, Failure, Results, TimeLeft, useRequest } from "./parts.js";
 import { PollStatus, usePoll } from "./poll.js";
 import { TtlEditor } from "./ttl.js";
@@ -18,10 +19,10 @@ const MAX_FILE_NAME_CHARS = 100;
 /** @typedef {import("./editor.js").Version} Version */
 /** @typedef {import("./names.js").Key} Key */
 
-/** @param {{ name: Key, mayWrite: boolean, closeHref: string, changes: number, onChanged: () => void }} properties */
-export function KeyPanel({ name, mayWrite, closeHref, changes, onChanged }) {
+/** @param {{ db: number, name: Key, rights: import("./overview.js").Rights, closeHref: string, changes: number, onChanged: () => void }} properties */
+export function KeyPanel({ db, name, rights, closeHref, changes, onChanged }) {
   /** @type {import("./poll.js").Polled<Version | null>} */
-  const polled = usePoll(() => readIfPresent(name), POLL_MILLIS, [], true);
+  const polled = usePoll(() => readIfPresent(db, name), POLL_MILLIS, [], true);
   const version = polled.value;
   // An action is a form and its properties. It keeps what was shown when it began, whatever arrives later.
   const [action, setAction] = useState(/** @type {{ Form: Function, base?: Version | null } | null} */ (null));
@@ -41,6 +42,7 @@ export function KeyPanel({ name, mayWrite, closeHref, changes, onChanged }) {
       onChanged();
     }
   };
+  const mayWrite = covers(rights.in(db).writes, name);
   const revision = version?.revision ?? null;
   const isValue = version && (!version.collection || isChunked(version.collection));
   // The next action must not begin with the version from before the last one.
@@ -49,16 +51,16 @@ export function KeyPanel({ name, mayWrite, closeHref, changes, onChanged }) {
     <p class="result-title" tabindex="-1" ref=${heading}><code><${KeyName} name=${name} /></code></p>
     <${PollStatus} polled=${polled} />
     ${version && html`<${Facts} facts=${factsOf(version)} />`}
-    ${version === null && html`<p class="muted">This key does not exist.</p>`}
+    ${version === null && html`<p class="muted">This key does not exist in database ${db}.</p><${OtherDatabase} db=${db} rights=${rights} name=${name} />`}
     ${version && action?.Form !== Editor && html`<div hidden=${action?.Form === ElementEditor}>
-      <${Contents} name=${name} version=${version} changes=${changes} onEdit=${mayWrite && !action && ((/** @type {object} */ edited) => begin(ElementEditor, edited))} />
+      <${Contents} db=${db} name=${name} version=${version} changes=${changes} onEdit=${mayWrite && !action && ((/** @type {object} */ edited) => begin(ElementEditor, edited))} />
     </div>`}
     ${action?.Form === Editor && (action.base?.revision ?? null) !== revision && html`<p class="hint warn-text" role="status">The key has changed in the meantime.</p>`}
-    ${action && html`<${action.Form} key="action" ...${action} name=${name} onDone=${onDone} />`}
+    ${action && html`<${action.Form} key="action" ...${action} db=${db} name=${name} onDone=${onDone} />`}
     ${!action && version !== undefined && html`<p class="confirm">
       ${mayWrite && !version?.collection &&
       html`<button type="button" class="primary" disabled=${disabled} onClick=${() => begin(Editor, { base: version })}>${version ? "Edit" : "Create"}</button>`}
-      ${isValue && html`<button type="button" disabled=${disabled} onClick=${() => run(() => download(name, version))}>Download</button>`}
+      ${isValue && html`<button type="button" disabled=${disabled} onClick=${() => run(() => download(db, name, version))}>Download</button>`}
       ${mayWrite && version && html`
         <button type="button" disabled=${disabled} onClick=${() => begin(TtlEditor)}>Set TTL…</button>
         <button type="button" class="quiet" disabled=${disabled} onClick=${() => begin(Deletion, { revision })}>Delete…</button>`}
@@ -81,11 +83,12 @@ function factsOf(version) {
 }
 
 /**
+ * @param {number} db
  * @param {Key} name
  * @param {Version} version
  */
-async function download(name, version) {
-  const bytes = version.collection ? (await readLarge(name)).bytes : bytesOf(version);
+async function download(db, name, version) {
+  const bytes = version.collection ? (await readLarge(db, name)).bytes : bytesOf(version);
   const href = URL.createObjectURL(new Blob([bytes], { type: "application/octet-stream" }));
   Object.assign(document.createElement("a"), { href, download: nameOf(name).replace(/[^\w.-]+/g, "_").slice(-MAX_FILE_NAME_CHARS) }).click();
   setTimeout(() => URL.revokeObjectURL(href));

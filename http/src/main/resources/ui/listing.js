@@ -2,6 +2,7 @@
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import { DOCUMENT, isChunked, keysOf, list } from "./api.js";
+import { OtherDatabase } from "./database.js";
 import { byteSize, counted } from "./format.js";
 import { KeyName, nameOf, toInput } from "./names.js";
 import { onListKeys, Table, TimeLeft } from "./parts.js";
@@ -21,23 +22,22 @@ const MAX_PAGES_BACK = 1_000;
  */
 
 /**
- * @param {{ prefix: Key, isTree: boolean, oneDatabase: boolean, worker: string, omitted: string, hidden: string[], selected: Key | null, changes: number,
+ * @param {{ db: number, rights: import("./overview.js").Rights, prefix: Key, isTree: boolean, worker: string, omitted: string, selected: Key | null, changes: number,
  *   takesFocus: boolean, hrefOf: (changes: { prefix?: Key, key?: Key }) => string }} properties
- *   `omitted` is cut from the start of each name, and the `hidden` keys and prefixes get no row
+ *   `omitted` is cut from the start of each name
  */
-export function Listing({ prefix, isTree, oneDatabase, worker, omitted, hidden, selected, changes, takesFocus, hrefOf }) {
+export function Listing({ db, rights, prefix, isTree, worker, omitted, selected, changes, takesFocus, hrefOf }) {
   const [trail, setTrail] = useState([{ cursor: "", before: 0 }]);
   const { cursor, before } = trail[trail.length - 1];
   /** @type {import("./poll.js").Polled<Page>} */
   const polled = usePoll(
-    () => (worker ? keysOf(worker, prefix, cursor, PAGE_SIZE) : list(prefix, cursor, PAGE_SIZE, isTree && DELIMITERS, oneDatabase)),
+    () => (worker ? keysOf(db, worker, prefix, cursor, PAGE_SIZE) : list(db, prefix, cursor, PAGE_SIZE, isTree && DELIMITERS)),
     POLL_MILLIS,
     [cursor, changes],
     true,
   );
   const page = polled.value;
-  const isShown = (/** @type {Key} */ key) => !hidden.includes(nameOf(key));
-  const [groups, items] = [page?.prefixes?.filter(isShown) ?? [], page?.items.filter(({ key }) => isShown(key)) ?? []];
+  const { prefixes: groups = [], items = [] } = page ?? {};
   const rows = groups.length + items.length;
   const table = useRef(null);
   // Opening a prefix removes the link that had the focus.
@@ -54,7 +54,9 @@ export function Listing({ prefix, isTree, oneDatabase, worker, omitted, hidden, 
   const next = () => setTrail([trail[0], ...trail.slice(1).slice(-MAX_PAGES_BACK), { cursor: page?.cursor, before: before + rows }]);
   return html`
     <${PollStatus} polled=${polled} />
-    ${page && rows === 0 && html`<p class="empty">${prefix ? "No keys have this prefix." : "There are no keys yet."}</p>`}
+    ${page && rows === 0 && (worker || cursor || page.cursor ? html`<p class="empty">No keys here.</p>` : html`
+      <p class="empty">Database ${db} has no keys${prefix && " with this prefix"}.</p>
+      <${OtherDatabase} db=${db} rights=${rights} name=${prefix} isPrefix=${true} />`)}
     ${rows > 0 && html`<div class="keylist" ref=${table} onKeyDown=${onListKeys}>
       <${Table} label="Matching keys; use the arrow keys to navigate" columns=${worker ? ["Name"] : ["Name", "Type", "Size", "TTL"]}>
         ${groups.map((group, at) => html`<tr key=${`+${nameOf(group)}`} class="group">

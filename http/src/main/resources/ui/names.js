@@ -17,7 +17,16 @@ export const nameOf = (key) => (typeof key === "string" ? key : `base64:${key.ke
 export const keyOf = ({ key, keyBase64 = "" }) => key ?? { keyBase64 };
 
 /** @param {Key} key */
-export const bytesOfKey = (key) => bytesOf(typeof key === "string" ? { value: key } : { valueBase64: key.keyBase64 });
+const bytesOfKey = (key) => bytesOf(typeof key === "string" ? { value: key } : { valueBase64: key.keyBase64 });
+
+/**
+ * @param {string[]} granted prefixes
+ * @param {Key} key
+ */
+export function covers(granted, key) {
+  const bytes = bytesOfKey(key);
+  return granted.some((prefix) => bytesOfKey(prefix).every((byte, at) => byte === bytes[at]));
+}
 
 /**
  * Whether a text field can hold the name as it is. It would drop line breaks.

@@ -29,21 +29,23 @@ const TONES = ["bad", "warn", "busy"];
  *   workers: Record<string, { ageMillis: number, sample: Sample }>, releases: Record<string, { version: string, level: number }>,
  *   maintenance: { draining: string[], drained: string[], warnings: string[], awaitsSalvage: boolean },
  *   certificateEndMillis?: number }} Overview
- * @typedef {{ standalone: string | null, sentinel: string | null, cluster: string | null, database: number }} RedisEndpoints
+ * @typedef {{ standalone: string | null, sentinel: string | null, cluster: string | null }} RedisEndpoints
  * @typedef {{ id: string, address: string, zone: string, status: string, clockSkewMillis: number, holds: number, redis?: RedisEndpoints,
  *   degraded?: string, sharing?: string }} Worker
  * @typedef {{ workers: Worker[], partitions: { detail: string }[], conditions: string[], counts: Record<string, number>,
  *   summary: Record<string, number>, controller: { id: string }, partitioner?: string, survival?: Survival }} Cluster
  * @typedef {{ text: string, available: { nodes: number, machines: number } }} Survival
- * @typedef {{ cluster?: Cluster, workers: Worker[], query: URLSearchParams,
- *   rights: { reads: string[], writes: string[], monitor: boolean, admin: boolean } }} ViewProperties
+ * @typedef {{ in: (db: number) => { reads: string[], writes: string[] }, databases: number[], mayWrite: boolean, sharded?: number,
+ *   monitor: boolean, admin: boolean }} Rights
+ * @typedef {{ db: number, cluster?: Cluster, workers: Worker[], query: URLSearchParams, rights: Rights }} ViewProperties
+ *   Only a view that needs no database may be shown without `db`.
  */
 
 /** @returns {import("./poll.js").Polled<Overview>} */
 export const useOverview = () => usePoll(() => getJson("/ui/api/overview"), POLL_MILLIS);
 
 /** @param {ViewProperties} properties */
-export function OverviewView({ cluster, workers, rights }) {
+export function OverviewView({ db, cluster, workers, rights }) {
   const [touched, setTouched] = useState(null);
   const [written, setWritten] = useState(null);
   const onChanged = (/** @type {import("./names.js").Key} */ key) => setTouched({ key });
@@ -51,13 +53,13 @@ export function OverviewView({ cluster, workers, rights }) {
     onChanged(key);
     setWritten({ key });
   };
-  const prefix = firstPrefixOf(rights);
-  const mayWrite = rights.writes.length > 0;
-  const forms = rights.reads.length > 0 && html`<div class="side">
-    ${mayWrite && html`<${WriteKey} workers=${workers} prefix=${rights.writes[0]} onWritten=${onWritten} />`}
-    <${ReadKey} workers=${workers} prefix=${prefix} written=${written} onRead=${onChanged} onChanged=${mayWrite && onChanged} />
+  const { reads, writes } = rights.in(db);
+  const prefix = firstPrefixOf(reads);
+  const forms = db !== undefined && rights.databases.length > 0 && html`<div class="side">
+    ${rights.mayWrite && html`<${WriteKey} db=${db} workers=${workers} prefix=${firstPrefixOf(writes)} onWritten=${onWritten} />`}
+    <${ReadKey} db=${db} rights=${rights} workers=${workers} prefix=${prefix} written=${written} onChanged=${onChanged} />
   </div>`;
-  const copies = html`<${Copies} workers=${workers} partitions=${cluster?.partitions} prefix=${prefix} wanted=${touched} />`;
+  const copies = db !== undefined && html`<${Copies} db=${db} workers=${workers} partitions=${cluster?.partitions} prefix=${prefix} wanted=${touched} />`;
   return rights.monitor
     ? html`<${Monitored} cluster=${cluster} forms=${forms} copies=${copies} />`
     : html`${forms}<div class="state">${copies}</div>`;

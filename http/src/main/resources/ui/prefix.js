@@ -7,17 +7,17 @@ import { KeyName } from "./names.js";
 import { Failure, Results, useRequest } from "./parts.js";
 import { useGuard } from "./route.js";
 
-/** @param {{ prefix: import("./names.js").Key, oneDatabase: boolean, mayDelete: boolean, disabled: boolean, onChanged: () => void }} properties */
-export function PrefixActions({ prefix, oneDatabase, mayDelete, disabled, onChanged }) {
+/** @param {{ db: number, prefix: import("./names.js").Key, mayDelete: boolean, disabled: boolean, onChanged: () => void }} properties */
+export function PrefixActions({ db, prefix, mayDelete, disabled, onChanged }) {
   const [state, run] = useRequest();
   const [deleted, setDeleted] = useState(/** @type {number | null} */ (null));
   const stopped = useRef(false);
   useEffect(() => () => (stopped.current = true), []);
-  useGuard(state.busy && deleted !== null, "Stop deleting the keys with this prefix?", ["prefix", "prefixBase64", "worker"]);
+  useGuard(state.busy && deleted !== null, "Stop deleting the keys with this prefix?", ["db", "prefix", "prefixBase64", "worker"]);
 
   const countKeys = (/** @type {boolean} */ toDelete) => {
     setDeleted(null);
-    run(async () => ({ keys: await count(prefix, oneDatabase), toDelete }));
+    run(async () => ({ keys: await count(db, prefix), toDelete }));
   };
   const deleteKeys = () => run(async () => {
     stopped.current = false;
@@ -25,7 +25,7 @@ export function PrefixActions({ prefix, oneDatabase, mayDelete, disabled, onChan
     try {
       let cursor;
       do {
-        const page = await removeSome(prefix, cursor);
+        const page = await removeSome(db, prefix, cursor);
         setDeleted((/** @type {number} */ before) => before + page.deleted);
         if (page.detail) {
           throw new Problem(0, { title: "The deletion is incomplete", detail: page.detail, outcome: page.unknown > 0 ? "unknown" : "not_applied" });
@@ -46,7 +46,7 @@ export function PrefixActions({ prefix, oneDatabase, mayDelete, disabled, onChan
     <${Results}>
       ${state.busy && deleted === null && html`<p class="hint">Counting…</p>`}
       ${keys !== undefined && html`<p class="confirm">
-        <span>${counted(keys, "key")} ${prefix ? html`with the prefix <code><${KeyName} name=${prefix} /></code>` : "in total"}.</span>
+        <span>${counted(keys, "key")} ${prefix && html`with the prefix <code><${KeyName} name=${prefix} /></code> `}in database ${db}.</span>
         ${toDelete && keys > 0 && html`
           <button type="button" class="danger" onClick=${deleteKeys}>Delete ${counted(keys, "key")}</button>
           <button type="button" onClick=${() => run(async () => null)}>Cancel</button>

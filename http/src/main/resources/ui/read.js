@@ -1,10 +1,11 @@
 /** Reads a key from one worker. */
 
-import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
+import { html, useEffect, useLayoutEffect, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
 import { Contents } from "./contents.js";
+import { OtherDatabase } from "./database.js";
 import { Deletion } from "./deletion.js";
-import { fromInput, KeyName, keyOf, toInput } from "./names.js";
+import { covers, fromInput, KeyName, keyOf, toInput } from "./names.js";
 import { Card, duration, Facts, Failure, Field, Results, TimeLeft, useRequest, WorkerChoice } from "./parts.js";
 import { hrefOf, keyHref } from "./route.js";
 
@@ -14,11 +15,12 @@ const PROMISES = {
   linearizable: "Reads from the leader and sees every acknowledged write.",
 };
 
+const NOT_FOUND = 404;
 /** The status of a worker that keeps no replica of a key. */
 const NO_REPLICA = 421;
 
-/** @param onChanged nothing for somebody who may not delete keys */
-export function ReadKey({ workers, prefix, written, onRead, onChanged }) {
+/** @param onChanged is told the key that was read or deleted */
+export function ReadKey({ db, rights, workers, prefix, written, onChanged }) {
   const [key, setKey] = useState("");
   const [worker, setWorker] = useState("");
   const [consistency, setConsistency] = useState("linearizable");
@@ -28,11 +30,11 @@ export function ReadKey({ workers, prefix, written, onRead, onChanged }) {
   const show = (wantedKey, wantedWorker) =>
     run(async () => {
       setShown(wantedKey);
-      const place = await api.locate(wantedKey).catch(() => null);
-      onRead(wantedKey);
+      const place = await api.locate(db, wantedKey).catch(() => null);
+      onChanged(wantedKey);
       const worker = wantedWorker || (consistency === "linearizable" ? "" : anyReplicaOf(place, workers));
       try {
-        return { answer: await api.read(wantedKey, worker, consistency), place };
+        return { db, answer: await api.read(db, wantedKey, worker, consistency), place };
       } catch (problem) {
         if (problem.status !== NO_REPLICA || !place || !worker) {
           throw problem;
@@ -51,6 +53,7 @@ export function ReadKey({ workers, prefix, written, onRead, onChanged }) {
       show(shown, worker);
     }
   }, [written]);
+  useLayoutEffect(() => void (shown !== null && show(shown, worker)), [db]);
 
   const submit = (event) => {
     event.preventDefault();
@@ -82,7 +85,8 @@ export function ReadKey({ workers, prefix, written, onRead, onChanged }) {
     </form>
     <${Results}>
       ${state.problem && html`<${Failure} problem=${state.problem} />`}
-      ${state.value?.answer && html`<${Found} ...${state.value} worker=${worker} onRemoved=${onChanged && onRemoved} />`}
+      ${state.problem?.status === NOT_FOUND && html`<${OtherDatabase} db=${db} rights=${rights} name=${shown} />`}
+      ${state.value?.answer && html`<${Found} ...${state.value} worker=${worker} onRemoved=${covers(rights.in(db).writes, shown) && onRemoved} />`}
       ${state.value?.without && html`<${Elsewhere} ...${state.value} />`}
       ${state.value?.notice && html`<p class="notice good">${state.value.notice}</p>`}
     <//>
@@ -97,15 +101,16 @@ function anyReplicaOf(place, workers) {
   return holders.length > 0 ? holders[Math.floor(Math.random() * holders.length)].id : "";
 }
 
-function Found({ answer, place, worker, onRemoved }) {
+function Found({ db, answer, place, worker, onRemoved }) {
   const [asking, setAsking] = useState(false);
   const key = keyOf(answer);
   useEffect(() => setAsking(false), [answer]);
   return html`<div class="result good">
-    <p class="result-title"><a href=${keyHref(key)}><code><${KeyName} name=${key} /></code></a></p>
-    <${Contents} name=${key} version=${answer} />
+    <p class="result-title"><a href=${keyHref(db, key)}><code><${KeyName} name=${key} /></code></a></p>
+    <${Contents} db=${db} name=${key} version=${answer} />
     <${Facts}
       facts=${[
+        ["Database", String(db)],
         ["Served by", html`<b>${answer.servedBy}</b> <${Role} role=${answer.role} />`],
         ["Sent to", answer.asked !== answer.servedBy && answer.asked],
         ["Revision", html`<code>${answer.revision}</code>`],
@@ -120,7 +125,7 @@ function Found({ answer, place, worker, onRemoved }) {
     />
     ${onRemoved &&
     (asking
-      ? html`<${Deletion} name=${key} revision=${answer.revision} worker=${worker} onDone=${(notice) => (notice ? onRemoved(notice) : setAsking(false))} />`
+      ? html`<${Deletion} db=${db} name=${key} revision=${answer.revision} worker=${worker} onDone=${(notice) => (notice ? onRemoved(notice) : setAsking(false))} />`
       : html`<p class="confirm"><button type="button" class="quiet" onClick=${() => setAsking(true)}>Delete…</button></p>`)}
   </div>`;
 }

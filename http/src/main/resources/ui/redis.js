@@ -4,44 +4,39 @@ import { html } from "./vendor/htm-preact-standalone.js";
 import { byteSize } from "./format.js";
 import { Card, Table } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
+import { hrefOf } from "./route.js";
 
 const COLUMNS = ["Worker", "URL", "Connections", "Blocked clients", "Subscriptions", "Caching clients", "Cached scripts", "Long requests", "Redelivered", "Client memory"];
 const DATABASE_POLL_MILLIS = 10_000;
 
 /** @typedef {import("./overview.js").Worker} Worker */
 
-/** @param {Worker[]} workers */
-export const redisDatabaseOf = (workers) => workers.find(({ redis }) => redis?.standalone)?.redis?.database ?? 0;
-
-/** @param {{ workers: Worker[], polled: import("./poll.js").Polled<import("./overview.js").Overview> }} properties */
-export function Redis({ workers, polled }) {
+/** @param {{ workers: Worker[], sharded?: number, polled: import("./poll.js").Polled<import("./overview.js").Overview> }} properties */
+export function Redis({ workers, sharded, polled }) {
   const overview = polled.value;
   const statsOf = (/** @type {Worker} */ { id }) => {
     const last = overview?.workers[id];
     return overview && last && last.ageMillis < 2 * overview.intervalMillis ? last.sample.redis : {};
   };
-  const swapped = redisDatabaseOf(workers);
+  const unsharded = sharded === 0 ? 1 : 0;
   return html`<${Card} title="Redis" name="redis" aside=${html`<p class="hint">Any worker accepts any key</p>`}>
     <${PollStatus} polled=${polled} />
     <${Table} label="Redis statistics" columns=${COLUMNS}>
-      ${workers.map((worker) => html`<${Row} key=${worker.id} worker=${worker} stats=${statsOf(worker)} />`)}
+      ${workers.map((worker) => html`<${Row} key=${worker.id} worker=${worker} db=${unsharded} stats=${statsOf(worker)} />`)}
     <//>
-    <p class="hint">In database ${swapped ? 0 : 1}, scripts can use any keys. Database ${swapped} is sharded across all partitions.</p>
+    ${sharded !== undefined && html`<p class="hint">In database ${unsharded}, scripts can use any keys. Database ${sharded} is sharded across all partitions.</p>`}
   <//>`;
 }
 
 /** @typedef {{ running: { direction: string, phase: string, lagMillis: number, keys: number }[], readOnly: number[] }} MigrationState */
 
-/** @param {{ workers: Worker[], overview?: import("./overview.js").Overview | null }} properties */
-export function Migrations({ workers, overview }) {
+/** @param {{ overview?: import("./overview.js").Overview | null }} properties */
+export function Migrations({ overview }) {
   const states = Object.values(overview?.workers ?? {})
     .filter(({ ageMillis }) => ageMillis < 2 * (overview?.intervalMillis ?? 0))
     .flatMap(({ sample }) => sample.redis.migrations ?? []);
-  const swapped = redisDatabaseOf(workers);
   const running = states.flatMap((state) => state.running);
-  const readOnly = [...new Set(states.flatMap((state) => state.readOnly))]
-    .map((stored) => (stored === 0 || stored === swapped ? swapped - stored : stored))
-    .sort((one, other) => one - other);
+  const readOnly = [...new Set(states.flatMap((state) => state.readOnly))].sort((one, other) => one - other);
   if (running.length + readOnly.length === 0) {
     return null;
   }
@@ -60,15 +55,16 @@ export function Migrations({ workers, overview }) {
 
 /** @typedef {{ database: number, partition?: number, keys?: number, bytes?: number, maxBytes: number, policy: string }} Database */
 
-export function RedisDatabases() {
+/** @param {{ db?: number }} properties */
+export function RedisDatabases({ db }) {
   /** @type {import("./poll.js").Polled<{ databases: Database[], defaultLimit?: { maxBytes: number, policy: string } }>} */
   const polled = usePoll(() => getJson("/admin/databases"), DATABASE_POLL_MILLIS);
   const defaultLimit = polled.value?.defaultLimit;
-  return html`<${Card} title="Databases" name="databases" aside=${html`<p class="hint">By the numbers that Redis clients use</p>`}>
+  return html`<${Card} title="Databases" name="databases">
     <${PollStatus} polled=${polled} />
     <${Table} label="Sizes of the databases" columns=${["Database", "Partition", "Keys", "Size", "Limit", "Policy", "Used"]}>
-      ${polled.value?.databases.map(({ database, partition, keys, bytes, maxBytes, policy }) => html`<tr key=${database}>
-        <th scope="row">${database}</th>
+      ${polled.value?.databases.map(({ database, partition, keys, bytes, maxBytes, policy }) => html`<tr key=${database} aria-current=${database === db}>
+        <th scope="row"><a href=${hrefOf("data", { db: String(database) })} aria-label="Database ${database}">${database}</a></th>
         <td class="numbers">${partition ?? "all"}</td>
         <td class="numbers">${keys?.toLocaleString() ?? "–"}</td>
         <td class="numbers">${bytes === undefined ? "–" : byteSize(bytes)}</td>
@@ -81,32 +77,31 @@ export function RedisDatabases() {
   <//>`;
 }
 
-/** @param {{ cluster: import("./overview.js").Cluster }} properties */
-export function RedisAddresses({ cluster: { workers, partitioner } }) {
+/** @param {{ cluster: import("./overview.js").Cluster, sharded?: number }} properties */
+export function RedisAddresses({ cluster: { workers, partitioner }, sharded }) {
   const processes = workers.flatMap(({ id, redis }) => (redis?.standalone && !id.includes("~") ? [{ id, ...redis }] : []));
   const hasSlots = partitioner === "crc16";
-  if (!hasSlots && !processes.some(({ sentinel, cluster, database }) => sentinel || cluster || database)) {
+  if (!hasSlots && !sharded && !processes.some(({ sentinel, cluster }) => sentinel || cluster)) {
     return null;
   }
   const hint = html`<p class="hint">Keys are partitioned by ${hasSlots ? "CRC16 slots" : "SHA-256"}</p>`;
   return html`<${Card} title="Advertised addresses" name="advertised" aside=${hint}>
-    <${Table} label="Addresses for Redis clients" columns=${["Worker", "Redis", "Sentinel", "Redis Cluster", "REDIS_DATABASE"]}>
-      ${processes.map(({ id, standalone, sentinel, cluster, database }) => html`<tr key=${id}>
+    <${Table} label="Addresses for Redis clients" columns=${["Worker", "Redis", "Sentinel", "Redis Cluster"]}>
+      ${processes.map(({ id, standalone, sentinel, cluster }) => html`<tr key=${id}>
         <th scope="row">${id}</th>
         ${[standalone, sentinel, cluster].map((at) => html`<td class="nowrap">${at ? html`<code class="url">${at}</code>` : html`<span class="muted">off</span>`}</td>`)}
-        <td class="numbers">${database}</td>
       </tr>`)}
     <//>
   <//>`;
 }
 
-/** @param {{ worker: Worker, stats: Record<string, number | undefined> }} properties */
-function Row({ worker, stats: { port, connections, blockedClients, subscriptions, trackingClients, cachedScripts, longRequests, redelivered, clientBytes } }) {
+/** @param {{ worker: Worker, db: number, stats: Record<string, number | undefined> }} properties */
+function Row({ worker, db, stats: { port, connections, blockedClients, subscriptions, trackingClients, cachedScripts, longRequests, redelivered, clientBytes } }) {
   return html`<tr>
     <th scope="row">${worker.id}</th>
     <td class="nowrap">
       ${port
-        ? html`<code class="url">${urlOf(worker, port)}</code>`
+        ? html`<code class="url">${urlOf(worker, port)}/${db}</code>`
         : html`<span class="muted">${port === 0 ? "Redis port is off" : "not reported"}</span>`}
     </td>
     ${[connections, blockedClients, subscriptions, trackingClients, cachedScripts, longRequests, redelivered].map((count) => html`<td class="numbers">${count?.toLocaleString() ?? "–"}</td>`)}
@@ -122,5 +117,5 @@ function Row({ worker, stats: { port, connections, blockedClients, subscriptions
  */
 function urlOf({ address, redis }, port) {
   const { protocol, hostname } = new URL(address);
-  return `${protocol === "https:" ? "rediss" : "redis"}://${redis?.standalone ?? `${hostname}:${port}`}/${redis?.database ? 0 : 1}`;
+  return `${protocol === "https:" ? "rediss" : "redis"}://${redis?.standalone ?? `${hostname}:${port}`}`;
 }

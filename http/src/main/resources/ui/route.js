@@ -1,9 +1,12 @@
-/** The console's URLs. The view and its state are in the fragment, such as `#/data?key=user%3A1`. */
+/** The console's URLs. The view and its state are in the fragment, such as `#/data?db=0&key=user%3A1`. */
 
 import { useLayoutEffect, useState } from "./vendor/htm-preact-standalone.js";
 
 /** @typedef {import("./names.js").Key} Key */
 /** @typedef {{ view: string, query: URLSearchParams }} Route */
+
+/** A listing takes a prefix of at most 4 KiB. */
+const ENCLOSING_PREFIX = /^.{0,1000}[:/]/s;
 
 /** @type {Set<{ question: string, parameters: string[] }>} the work that would be lost with its view, or with one of these parameters */
 const guards = new Set();
@@ -94,7 +97,7 @@ export function useGuard(isActive, question, parameters) {
 }
 
 /** @param {boolean} hasChanges */
-export const useUnsavedEdit = (hasChanges) => useGuard(hasChanges, "Discard your unsaved changes to this key?", ["key", "keyBase64"]);
+export const useUnsavedEdit = (hasChanges) => useGuard(hasChanges, "Discard your unsaved changes to this key?", ["db", "key", "keyBase64"]);
 
 /**
  * Returns the text of an input, which shows what is typed until the next navigation, and otherwise what the URL has.
@@ -109,11 +112,13 @@ export function useTyped(inUrl) {
 
 /**
  * @param {string} view
- * @param {Record<string, Key | null | undefined>} [parameters] those without a value are left out
+ * @param {Record<string, Key | null | undefined>} [parameters] those without a value are left out. The database stays selected.
  */
 export function hrefOf(view, parameters = {}) {
   const query = new URLSearchParams();
-  for (const [name, value] of Object.entries(parameters)) {
+  /** @type {typeof parameters} */
+  const all = { db: shown.route.query.get("db"), ...parameters };
+  for (const [name, value] of Object.entries(all)) {
     if (typeof value === "string") {
       query.set(name, value);
     } else if (value) {
@@ -122,6 +127,13 @@ export function hrefOf(view, parameters = {}) {
   }
   return `#/${view}${String(query) && "?"}${query}`;
 }
+
+/**
+ * Returns the link to the current view, prefix and key in another database.
+ *
+ * @param {string} db
+ */
+export const hrefInDatabase = (db) => hrefOf(shown.route.view, { ...Object.fromEntries(shown.route.query), db, index: null, offset: null });
 
 /**
  * @param {URLSearchParams} query
@@ -140,9 +152,9 @@ export function keyIn(query, name) {
 /**
  * Returns the link to a key, with its neighbors in the list.
  *
+ * @param {number} db
  * @param {Key} key
  */
-export function keyHref(key) {
-  const prefix = typeof key === "string" ? /^(\{redis:\d+\})?(.*[:/])?/s.exec(key)?.[0] : "";
-  return hrefOf("data", { prefix: prefix || null, key });
+export function keyHref(db, key) {
+  return hrefOf("data", { db: String(db), prefix: typeof key === "string" ? ENCLOSING_PREFIX.exec(key)?.[0] : null, key });
 }

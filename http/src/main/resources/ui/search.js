@@ -1,12 +1,12 @@
-/** The Search view: the indexes of a Redis database, and a query on one of them. Its whole state is in the URL. */
+/** The Search view: the indexes of a database, and a query on one of them. Its whole state is in the URL. */
 
 import { html, useEffect } from "./vendor/htm-preact-standalone.js";
 import { ask, exactJson } from "./api.js";
 import { byteSize, counted, shortened } from "./format.js";
-import { KeyName } from "./names.js";
+import { KeyName, keyOf } from "./names.js";
 import { Card, Failure, Field, onListKeys, Table, Text, useRequest } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
-import { hrefOf, keyHref, useTyped } from "./route.js";
+import { hrefInDatabase, hrefOf, keyHref, useTyped } from "./route.js";
 
 const POLL_MILLIS = 2_000;
 const PAGE_SIZE = 20;
@@ -25,25 +25,26 @@ const SEARCH_MILLIS = 125_000;
  *   documents: number, sizeBytes: number, pendingKeys: number, building: boolean, progress: number, failures: number,
  *   lastFailure?: string, lastFailureKey?: string }} Index Without `keyType`, it has only its name.
  * @typedef {{ key?: string, keyBase64?: string, document?: any, fields?: Record<string, string>, fieldsBase64?: Record<string, string> }} Result
- * @typedef {{ keyPrefix: string, total: number, results: Result[] }} Found
+ * @typedef {{ total: number, results: Result[] }} Found
  * @typedef {{ target: HTMLInputElement }} Input
  * @typedef {(changed: Record<string, string | null>) => string} Here Returns the URL of this view with some parameters changed.
  */
 
 /** @param {import("./overview.js").ViewProperties} properties */
-export function SearchView({ query }) {
-  const db = query.get("db") ?? "0";
+export function SearchView({ db, query }) {
   /** @type {import("./poll.js").Polled<{ indexes: Index[] }>} */
-  const polled = usePoll(() => getJson(`/ui/api/indexes?db=${encodeURIComponent(db)}`), POLL_MILLIS, [db]);
+  const polled = usePoll(() => getJson(`/ui/api/indexes?db=${db}`), POLL_MILLIS, [db]);
   const indexes = polled.value?.indexes ?? [];
   const name = query.get("index") ?? indexes[0]?.name ?? "";
   const text = query.get("q") ?? "";
   /** @type {Here} */
-  const here = (changed) => hrefOf("search", { db, index: name, q: text || null, ...changed });
+  const here = (changed) => hrefOf("search", { index: name, q: text || null, ...changed });
   return html`<div class="wide state">
-    <${Card} title="Indexes" name="indexes" aside=${html`<${DatabaseChoice} db=${db} />`}>
-      ${polled.problem?.status === BAD_REQUEST ? html`<p class="empty">${polled.problem.detail}</p>` : html`<${PollStatus} polled=${polled} />`}
-      ${polled.value && indexes.length === 0 && html`<p class="empty">This database has no indexes. A Redis client creates one with <code>FT.CREATE</code>.</p>`}
+    <${Card} title="Indexes" name="indexes">
+      ${polled.problem?.status === BAD_REQUEST
+        ? html`<p class="empty">${polled.problem.detail} ${db !== 0 && html`<a href=${hrefInDatabase("0")}>Select database 0</a>`}</p>`
+        : html`<${PollStatus} polled=${polled} />`}
+      ${polled.value && indexes.length === 0 && html`<p class="empty">Database ${db} has no indexes. A Redis client creates one with <code>FT.CREATE</code>.</p>`}
       ${indexes.length > 0 && html`<${Table} label="Search indexes" columns=${["Name", "Keys", "Documents", "Size", "Lag", "State"]}>
         ${indexes.map((index) => html`<${IndexRow} key=${index.name} index=${index} isChosen=${index.name === name} href=${here({ index: index.name ?? "", q: null })} />`)}
       <//>`}
@@ -51,13 +52,6 @@ export function SearchView({ query }) {
     ${name && html`<${Search} key=${JSON.stringify([db, name])} db=${db} name=${name} text=${text} offset=${Number(query.get("offset")) || 0}
       fields=${indexes.find((index) => index.name === name)?.fields ?? []} here=${here} />`}
   </div>`;
-}
-
-/** @param {{ db: string }} properties */
-function DatabaseChoice({ db }) {
-  const choose = (/** @type {Input} */ { target }) => target.reportValidity() && location.assign(hrefOf("search", { db: target.value }));
-  const [typed, setTyped] = useTyped(db);
-  return html`<label class="check nowrap">Redis database <input type="number" min="0" max="255" required value=${typed} onInput=${(/** @type {Input} */ { target }) => setTyped(target.value)} onChange=${choose} /></label>`;
 }
 
 /** @param {{ index: Index, isChosen: boolean, href: string }} properties */
@@ -80,21 +74,21 @@ function IndexRow({ index, isChosen, href }) {
 }
 
 /**
- * @param {string} db
+ * @param {number} db
  * @param {object} request
  * @returns {Promise<Found>}
  */
 async function find(db, request) {
   const options = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(request), signal: AbortSignal.timeout(SEARCH_MILLIS) };
   try {
-    return await exactJson(await ask(`/ui/api/search?db=${encodeURIComponent(db)}`, options));
+    return await exactJson(await ask(`/ui/api/search?db=${db}`, options));
   } catch (problem) {
     // A search changes nothing, although it is a POST.
     throw Object.assign(/** @type {Error} */ (problem), { outcome: "not_applied" });
   }
 }
 
-/** @param {{ db: string, name: string, text: string, offset: number, fields: Index["fields"], here: Here }} properties */
+/** @param {{ db: number, name: string, text: string, offset: number, fields: Index["fields"], here: Here }} properties */
 function Search({ db, name, text, offset, fields, here }) {
   const [{ busy, value: found, problem }, run] = useRequest();
   const search = () => run(() => find(db, { index: name, query: text || "*", offset, limit: PAGE_SIZE }));
@@ -122,7 +116,7 @@ function Search({ db, name, text, offset, fields, here }) {
     </div>
     ${shown > 0 && html`<div class="keylist found" onKeyDown=${onListKeys}>
       <${Table} label="Results; use the arrow keys to navigate" columns=${["Key", "Content"]}>
-        ${found.results.map((/** @type {Result} */ result, /** @type {number} */ at) => html`<${ResultRow} result=${result} prefix=${found.keyPrefix} isFirst=${at === 0} />`)}
+        ${found.results.map((/** @type {Result} */ result, /** @type {number} */ at) => html`<${ResultRow} db=${db} result=${result} isFirst=${at === 0} />`)}
       <//>
     </div>`}
     ${(offset > 0 || found?.total > PAGE_SIZE) && html`<nav class="pages" aria-label="Pages of results">
@@ -132,9 +126,9 @@ function Search({ db, name, text, offset, fields, here }) {
   <//>`;
 }
 
-/** @param {{ result: Result, prefix: string, isFirst: boolean }} properties */
-function ResultRow({ result: { key, keyBase64 = "", document: root, fields = {}, fieldsBase64 = {} }, prefix, isFirst }) {
-  const href = keyHref(key === undefined ? { keyBase64: btoa(prefix + atob(keyBase64)) } : prefix + key);
+/** @param {{ db: number, result: Result, isFirst: boolean }} properties */
+function ResultRow({ db, result, isFirst }) {
+  const { document: root, fields = {}, fieldsBase64 = {} } = result;
   const members = root === undefined ? fields : JSON.stringify(root).startsWith("{") ? root : { $: root };
   const parts = [
     ...Object.entries(members).map(([name, value]) => [name, typeof value === "string" ? value : JSON.stringify(value)]),
@@ -142,7 +136,7 @@ function ResultRow({ result: { key, keyBase64 = "", document: root, fields = {},
   ];
   const preview = (/** @type {string} */ text) => html`<${Text} text=${shortened(text, PREVIEW_CHARS)} />`;
   return html`<tr>
-    <th scope="row"><a class="key" href=${href} tabindex=${isFirst ? 0 : -1}><${KeyName} name=${key ?? { keyBase64 }} /></a></th>
+    <th scope="row"><a class="key" href=${keyHref(db, keyOf(result))} tabindex=${isFirst ? 0 : -1}><${KeyName} name=${keyOf(result)} /></a></th>
     <td>
       ${parts.slice(0, MAX_PREVIEWED_FIELDS).map(([name, value]) => html`<span class="member"><span class="muted">${preview(name)}</span> ${preview(value)}</span> `)}
       ${parts.length > MAX_PREVIEWED_FIELDS && "…"}

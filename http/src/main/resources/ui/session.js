@@ -2,6 +2,7 @@
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
+import { DATABASES } from "./database.js";
 import { Field, Text, useId, useRequest } from "./parts.js";
 import { mayLeave } from "./route.js";
 
@@ -24,33 +25,48 @@ export function useSession() {
   return [session, setSession];
 }
 
-/** What somebody may do, by the prefixes of keys that they may write, those that they may read, and the rest. */
-export function rightsOf({ grants }) {
-  const prefixes = (kind) => grants.filter((grant) => grant.startsWith(`${kind}:`)).map((grant) => grant.slice(kind.length + 1));
-  const writes = prefixes("write");
-  const within = (prefix) => writes.some((wider) => prefix.startsWith(wider));
-  const reads = [...writes, ...prefixes("read").filter((prefix) => !within(prefix))];
-  return { writes, reads, monitor: grants.includes("monitor"), admin: grants.includes("admin") };
+const KEY_GRANT = /^(read|write)(?:-db:(\d+)(?::|$)|:)(.*)/s;
+
+/** What these grants allow. `in(db)` returns the prefixes that may be written there, and those that may be read, beginning with the former. */
+export function rightsOf(grants, sharded) {
+  const onKeys = grants.map((grant) => KEY_GRANT.exec(grant)).filter(Boolean);
+  // A grant without a number is for the sharded database, or for all if it has no prefix either.
+  const prefixes = (wanted, db) => onKeys
+    .filter(([, kind, number, prefix]) => kind === wanted && (number ? Number(number) === db : prefix === "" || db === sharded))
+    .map(([, , , prefix]) => prefix);
+  const inDatabase = (db) => {
+    const writes = [...new Set(prefixes("write", db))];
+    const onlyRead = prefixes("read", db).filter((prefix) => !writes.some((wider) => prefix.startsWith(wider)));
+    return { writes, reads: [...writes, ...new Set(onlyRead)] };
+  };
+  return {
+    in: inDatabase,
+    databases: DATABASES.filter((db) => inDatabase(db).reads.length > 0),
+    mayWrite: onKeys.some(([, kind]) => kind === "write"),
+    sharded,
+    monitor: grants.includes("monitor"),
+    admin: grants.includes("admin"),
+  };
 }
 
 /** The prefix with which somebody's lists begin: all keys if they may see them. */
-export function firstPrefixOf({ reads }) {
-  return reads.includes("") ? "" : (reads[0] ?? "");
+export function firstPrefixOf(granted) {
+  return granted.includes("") ? "" : (granted[0] ?? "");
 }
 
 /** Says what somebody may do who may not do everything. */
-export function Limits({ rights }) {
-  const { writes, reads, monitor } = rights;
-  if (writes.includes("") && monitor) {
-    return null;
-  }
+export function Limits({ db, rights }) {
+  const access = rights.in(db);
+  return !(access.writes.includes("") && rights.monitor) && html`<p class="limits hint">
+    You can ${accessOf(access) ?? "read no keys"} in database ${db}${rights.monitor && ", and view the cluster status"}.
+  </p>`;
+}
+
+/** Describes the access to one database; null if there is none. */
+export function accessOf({ writes, reads }) {
   const onlyRead = reads.slice(writes.length);
-  const parts = [
-    writes.length > 0 && html`read and write ${keysOf(writes)}`,
-    onlyRead.length > 0 && html`read ${keysOf(onlyRead)}`,
-    monitor && "view the cluster status",
-  ].filter(Boolean);
-  return html`<p class="limits hint">You can ${joined(parts)}.</p>`;
+  const parts = [writes.length > 0 && html`read and write ${keysOf(writes)}`, onlyRead.length > 0 && html`read ${keysOf(onlyRead)}`].filter(Boolean);
+  return parts.length > 0 ? joined(parts) : null;
 }
 
 function keysOf(prefixes) {

@@ -26,7 +26,7 @@ const BLOCKED_UNTIL = {
 /** @typedef {{ partitions: number, bytes: number, millis: number, steps: { writes: string, lacking: number }[] }} Plan */
 
 /** @param {import("./overview.js").ViewProperties} properties */
-export function ClusterView({ cluster, query }) {
+export function ClusterView({ db, cluster, rights, query }) {
   const polled = useOverview();
   const overview = polled.value;
   const partition = query.get("partition") ?? "";
@@ -43,10 +43,10 @@ export function ClusterView({ cluster, query }) {
     </div>
     <div class="wide state">
       <${Workers} cluster=${cluster} overview=${overview} />
-      <${Redis} workers=${cluster.workers} polled=${polled} />
-      <${Migrations} workers=${cluster.workers} overview=${overview} />
-      <${RedisDatabases} />
-      <${RedisAddresses} cluster=${cluster} />
+      <${Redis} workers=${cluster.workers} sharded=${rights.sharded} polled=${polled} />
+      <${Migrations} overview=${overview} />
+      <${RedisDatabases} db=${db} />
+      <${RedisAddresses} cluster=${cluster} sharded=${rights.sharded} />
     </div>`;
 }
 

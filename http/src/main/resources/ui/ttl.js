@@ -38,9 +38,9 @@ export function TtlField({ value, placeholder, onChange }) {
 /**
  * Changes only the TTL, so it applies to a key of any type, and to whichever version is current.
  *
- * @param {{ name: import("./names.js").Key, onDone: (notice?: string) => void }} properties
+ * @param {{ db: number, name: import("./names.js").Key, onDone: (notice?: string) => void }} properties
  */
-export function TtlEditor({ name, onDone }) {
+export function TtlEditor({ db, name, onDone }) {
   const [ttl, setTtl] = useState("");
   const [state, run] = useRequest();
   const form = useRef(null);
@@ -50,7 +50,7 @@ export function TtlEditor({ name, onDone }) {
     event.preventDefault();
     run(async () => {
       const millis = parseTtl(ttl);
-      onDone(millis === undefined ? "" : await expire(name, millis).then(() => "Saved."));
+      onDone(millis === undefined ? "" : await expire(db, name, millis).then(() => "Saved."));
     });
   };
   return html`<form ref=${form} onSubmit=${submit}>

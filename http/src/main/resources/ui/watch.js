@@ -1,6 +1,6 @@
 /** Shows the changes of keys as they happen, the newest first. */
 
-import { Component, html, useEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
+import { Component, html, useEffect, useLayoutEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
 import { follow } from "./follow.js";
 import { fromInput, KeyName, keyOf } from "./names.js";
@@ -51,7 +51,7 @@ function useRows() {
 }
 
 /** @param first the prefix that is proposed */
-export function Watch({ first, onOpen }) {
+export function Watch({ db, first, onOpen }) {
   const [prefix, setPrefix] = useState(first);
   const [state, setState] = useState({ phase: "stopped" });
   const { shown, seen, add, clear } = useRows();
@@ -67,13 +67,15 @@ export function Watch({ first, onOpen }) {
   useEffect(() => void (running || setPrefix(first)), [first]);
 
   const start = () => {
+    end.current?.();
     clear();
-    end.current = follow(fromInput(prefix), {
+    end.current = follow(db, fromInput(prefix), {
       onChange: (change) => add((number) => rowOf(change, number), true),
       onMissed: (detail) => add((number) => ({ number, event: "missed", detail }), false),
       onState: setState,
     });
   };
+  useLayoutEffect(() => (running ? start() : clear()), [db]);
   const submit = (event) => {
     event.preventDefault();
     (running ? stop : start)();
@@ -87,7 +89,7 @@ export function Watch({ first, onOpen }) {
       <//>
       <button class=${running ? "" : "primary"}>${running ? "Stop" : "Start"}</button>
     </form>
-    <p class="hint watch-state" role="status">${wordsOf(state, prefix)}</p>
+    <p class="hint watch-state" role="status">${wordsOf(state, db, prefix)}</p>
     ${state.phase === "failed" && html`<${Failure} problem=${state.problem} />`}
     ${running && shown.length === 0 && html`<p class="empty">No changes yet.</p>`}
     ${shown.length > 0 &&
@@ -101,13 +103,13 @@ export function Watch({ first, onOpen }) {
 }
 
 /** Where a watch stands, in a sentence. */
-function wordsOf({ phase, worker, notServed, problem, millis, goesOn }, prefix) {
+function wordsOf({ phase, worker, notServed, problem, millis, goesOn }, db, prefix) {
   switch (phase) {
     case "asking":
       return "Connecting…";
     case "watching":
       return (
-        `Watching ${prefix ? `keys with prefix ${prefix}` : "all keys"}${worker ? ` through ${worker}` : ""}.` +
+        `Watching ${prefix ? `keys with prefix ${prefix}` : "all keys"} in database ${db}${worker ? ` through ${worker}` : ""}.` +
         (notServed > 0 ? ` ${notServed} ${notServed === 1 ? "partition" : "partitions"} currently unavailable.` : "")
       );
     case "waiting":

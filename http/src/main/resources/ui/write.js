@@ -10,15 +10,15 @@ import { Timeline } from "./timeline.js";
 const MAX_ATTEMPTS = 3;
 
 /** Replaces only the value: the key keeps its TTL and content type. The last attempt has no condition, because a key may keep changing. */
-async function replaceValue(key, value, worker, explain) {
+async function replaceValue(db, key, value, worker, explain) {
   for (let attempt = 1; ; attempt++) {
-    const replaces = await api.readIfPresent(key, worker);
+    const replaces = await api.readIfPresent(db, key, worker);
     if (replaces?.collection) {
       throw new api.InvalidInput(`This key holds a ${api.previewOf(replaces)}. Delete it first.`);
     }
     try {
       const options = { replaces, isForced: attempt === MAX_ATTEMPTS, contentType: replaces?.contentType, worker, explain };
-      return { ...(await api.write(key, value, options)), kept: replaces, typed: value };
+      return { ...(await api.write(db, key, value, options)), db, kept: replaces, typed: value };
     } catch (problem) {
       if (problem.status !== api.CONDITION_FAILED || attempt === MAX_ATTEMPTS) {
         throw problem;
@@ -27,7 +27,7 @@ async function replaceValue(key, value, worker, explain) {
   }
 }
 
-export function WriteKey({ workers, prefix, onWritten }) {
+export function WriteKey({ db, workers, prefix, onWritten }) {
   const [key, setKey] = useState("");
   const [value, setValue] = useState("");
   const [worker, setWorker] = useState("");
@@ -38,13 +38,13 @@ export function WriteKey({ workers, prefix, onWritten }) {
   const submit = (event) => {
     event.preventDefault();
     run(async () => {
-      const written = await replaceValue(fromInput(key), value, worker, explain);
+      const written = await replaceValue(db, fromInput(key), value, worker, explain);
       onWritten(fromInput(key));
       return written;
     });
   };
 
-  return html`<${Card} title="Write a key" name="write">
+  return html`<${Card} title="Write a key" name="write" aside=${html`<p class="hint">In database ${db}</p>`}>
     <form onSubmit=${submit}>
       <${Field} label="Key">
         ${(id) => html`<input id=${id} class="mono" required autocomplete="off" spellcheck="false" placeholder="${prefix}demo-key"
@@ -79,6 +79,7 @@ function Written({ written }) {
     </p>
     <${Facts}
       facts=${[
+        ["Database", written.db],
         ["Durable on", `${written.acks} of ${written.replicas} replicas (quorum ${written.quorum})`],
         ["Revision", html`<code>${written.revision}</code>`],
         ["TTL kept", written.kept?.expiresAt && html`<${TimeLeft} until=${written.kept.expiresAt} />`],

@@ -12,7 +12,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.options.SelectOption;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.harness.RedisConnection;
@@ -132,7 +131,7 @@ class ConsoleTasksIT {
         ExternalPrograms.run("bullmq-add.cjs", List.of("redis://127.0.0.1:" + (cluster.port() - 999) + "/2"));
         try (Page page = browser.open(cluster, ColorScheme.DARK, "data")) {
             Locator keys = card(page, "Keys");
-            field(keys, "Redis database").selectOption(new SelectOption().setLabel("2"));
+            PageBrowser.database(page).selectOption("2");
             link(keys, "bull:").click();
             link(keys, "mail:").click();
             assertThat(keys).containsText("waitlist3 elements");
@@ -158,14 +157,14 @@ class ConsoleTasksIT {
                 try (Pipeline pipeline = client.pipelined()) {
                     IntStream.range(0, 1_000).forEach(i -> pipeline.get(i % 5 == 0 ? "cart:<b>7" : "cart:" + i));
                 }
-                return hottest.allTextContents().equals(List.of("cart:<b>7"));
+                return hottest.allTextContents().equals(List.of("cart:<b>7 in database 0"));
             });
             String top = Quorate.run(Map.of(), List.of("top", "--controller", cluster.address("c1")))
                     .output();
             assertThat(top).contains("REQUESTS/S");
 
             link(hottest, "cart:<b>7").click();
-            assertThat(card(page, "Key")).containsText("This key does not exist.");
+            assertThat(card(page, "Key")).containsText("This key does not exist in database 0.");
         }
     }
 

@@ -47,7 +47,9 @@ final class PageBrowser implements AutoCloseable {
     }
 
     Page blank() {
-        return browser.newPage();
+        Page page = browser.newPage();
+        page.setDefaultTimeout(ASSERTION_TIMEOUT_MILLIS);
+        return page;
     }
 
     /** Opens the console that the cluster's first controller serves. */
@@ -89,6 +91,16 @@ final class PageBrowser implements AutoCloseable {
     /** Follows the link to a view. */
     static void go(Page page, String view) {
         link(page.locator("header"), view).click();
+    }
+
+    static Locator database(Page page) {
+        return field(page.locator("header"), "Database");
+    }
+
+    static void signIn(Page page, String name, String password) {
+        page.getByLabel("Username").fill(name);
+        page.getByLabel("Password").fill(password);
+        page.keyboard().press("Enter");
     }
 
     /** Performs an action that makes the page ask a question, and gives this answer. Returns the question. */

@@ -1,6 +1,7 @@
 package io.quorate.acceptance.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.quorate.acceptance.browser.PageBrowser.signIn;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -148,7 +150,7 @@ class WebPageIT {
                 Locator advertised = PageBrowser.card(page, "Advertised addresses");
                 assertThat(advertised).containsText("CRC16 slots");
                 assertThat(advertised.locator("tbody tr:first-child > *"))
-                        .hasText(new String[] {"w1", "127.0.0.1:" + cluster.redisPort("w1"), "off", "off", "0"});
+                        .hasText(new String[] {"w1", "127.0.0.1:" + cluster.redisPort("w1"), "off", "off"});
             }
         }
     }
@@ -315,6 +317,51 @@ class WebPageIT {
     }
 
     @Test
+    void formsCountsWatchesAndDeletionsFollowTheSelectedDatabase() {
+        try (Jedis redis = new Jedis("127.0.0.1", cluster.redisPort("w1"), REDIS_TIMEOUT_MILLIS);
+                Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+            Locator database = PageBrowser.database(page);
+            for (String number : List.of("3", "4")) {
+                database.selectOption(number);
+                assertThat(PageBrowser.card(page, "Write a key")).containsText("In database " + number);
+                PageBrowser.write(page, "twin:a", "in " + number);
+                assertThat(PageBrowser.card(page, "Replicas of a key").getByText("in " + number))
+                        .hasCount(3);
+            }
+            PageBrowser.go(page, "Data");
+            Locator keys = PageBrowser.card(page, "Keys");
+            PageBrowser.link(keys, "twin:").click();
+            PageBrowser.link(keys, "a").click();
+            Locator key = PageBrowser.card(page, "Key");
+            assertThat(key).containsText("in 4");
+            Locator watch = PageBrowser.card(page, "Watch");
+            PageBrowser.button(watch, "Start").click();
+            PageBrowser.button(keys, "Delete prefix…").click();
+            assertThat(keys).containsText("1 key with the prefix twin: in database 4.");
+
+            database.selectOption("3");
+            assertThat(key).containsText("in 3");
+            assertThat(PageBrowser.button(keys, "Delete 1 key")).isHidden();
+            assertThat(watch).containsText("Watching keys with prefix twin: in database 3");
+            redis.select(4);
+            redis.set("twin:b", "unseen");
+            PageBrowser.button(keys, "Delete prefix…").click();
+            PageBrowser.button(keys, "Delete 1 key").click();
+            assertThat(watch.getByRole(AriaRole.LISTITEM)).containsText(new String[] {"twin:a"});
+            assertThat(watch).containsText("1 change received");
+            assertThat(redis.dbSize()).isEqualTo(2);
+
+            page.goBack();
+            assertThat(database).hasValue("4");
+            assertThat(key).containsText("in 4");
+            PageBrowser.link(keys, "All keys").click();
+            assertThat(PageBrowser.link(keys, "twin:")).isVisible();
+            PageBrowser.button(keys, "Count all").click();
+            assertThat(keys).containsText("2 keys in database 4.");
+        }
+    }
+
+    @Test
     void everyViewFitsAPhoneLoadsNothingFromAnotherHostAndSaysWhenItIsStale() {
         List<String> foreign = new ArrayList<>();
         List<String> errors = new ArrayList<>();
@@ -369,9 +416,8 @@ class WebPageIT {
                 Page page = browser.open(cluster, ColorScheme.LIGHT, "search")) {
             Locator indexes = PageBrowser.card(page, "Indexes");
             assertThat(indexes).containsText("Database 0 spans all partitions");
-            PageBrowser.field(indexes, "Redis database").fill("6");
-            page.keyboard().press("Enter");
-            assertThat(indexes).containsText("This database has no indexes");
+            PageBrowser.database(page).selectOption("6");
+            assertThat(indexes).containsText("Database 6 has no indexes");
             redis.call("SELECT", "6");
             for (int number = 1; number <= 25; number++) {
                 redis.call("HSET", "item:" + number, "n", Integer.toString(number), "note", "<b>" + number);
@@ -425,20 +471,22 @@ class WebPageIT {
             PageBrowser.field(key, "Value").fill("mine");
             PageBrowser.answer(page, false, () -> page.getByText("Sign out").click());
 
-            page.route("**/ui/api/**", route -> route.fulfill(new Route.FulfillOptions().setStatus(401)));
+            AtomicBoolean isBack = new AtomicBoolean();
+            page.route("**/ui/api/**", route -> {
+                isBack.compareAndSet(false, route.request().url().endsWith("/sign-in"));
+                if (isBack.get()) {
+                    route.resume();
+                } else {
+                    route.fulfill(new Route.FulfillOptions().setStatus(401));
+                }
+            });
             assertThat(page.getByText("Your session has ended.")).isVisible();
             assertThat(key).isHidden();
-            page.unrouteAll();
+            signIn(page, "root", SecuredCluster.PASSWORD);
             assertThat(PageBrowser.field(key, "Value")).hasValue("mine");
             PageBrowser.button(key, "Save").click();
             assertThat(key).containsText("Saved.");
         }
-    }
-
-    private static void signIn(Page page, String name, String password) {
-        page.getByLabel("Username").fill(name);
-        page.getByLabel("Password").fill(password);
-        page.keyboard().press("Enter");
     }
 
     @Test
@@ -470,7 +518,8 @@ class WebPageIT {
             secured.send("PUT", "/ui/api/kv/app%2F1", "{\"value\":\"mine\"}");
             page.getByText("Sign in").click();
             signIn(page, "ann", SecuredCluster.PASSWORD);
-            assertThat(page.getByText("You can read keys with prefix app/.")).isVisible();
+            assertThat(page.getByText("You can read keys with prefix app/ in database 0."))
+                    .isVisible();
             assertThat(page.getByLabel("Views").getByRole(AriaRole.LINK))
                     .hasText(new String[] {"Overview", "Data", "Search"});
             assertThat(PageBrowser.card(page, "Workers")).isHidden();

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.json.JsonProtocol.JsonCommand;
 
 /** Tests listing and watching keys in the web console, in a real browser on a real cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -129,13 +130,13 @@ class WebPageKeysIT {
             button(card, "Previous").click();
             assertThat(found(page).first()).containsText("050");
             button(card, "Count all").click();
-            assertThat(card).containsText("120 keys with the prefix paged/.");
+            assertThat(card).containsText("120 keys with the prefix paged/ in database 0.");
             list(page, "paged/11");
             assertThat(found(page)).hasCount(10);
             button(card, "Delete prefix…").click();
             button(card, "Delete 10 keys").click();
             assertThat(card).containsText("Done: 10 keys deleted.");
-            assertThat(card).containsText("No keys have this prefix.");
+            assertThat(card).containsText("Database 0 has no keys with this prefix.");
             assertThat(cluster.get("w1", "/kv?prefix=paged/&count").text("count"))
                     .isEqualTo("110");
         }
@@ -144,7 +145,7 @@ class WebPageKeysIT {
     @Test
     void aPrefixWithoutKeysShowsAnEmptyMessage() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
-            assertThat(list(page, "nobody/")).containsText("No keys have this prefix.");
+            assertThat(list(page, "nobody/")).containsText("Database 0 has no keys with this prefix.");
             assertThat(found(page)).hasCount(0);
         }
     }
@@ -326,6 +327,27 @@ class WebPageKeysIT {
     }
 
     @Test
+    void keysThatAUrlCannotHoldAreListedAndEdited() {
+        Map<String, String> labels = Map.of("", "empty key", "..", "..", "k".repeat(100_000), "k".repeat(4_096) + "…");
+        try (Jedis redis = redis()) {
+            redis.select(9);
+            labels.keySet().forEach(name -> redis.set(name, "length " + name.length()));
+            try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?db=9")) {
+                Locator key = card(page, "Key");
+                labels.forEach((name, label) -> {
+                    link(card(page, "Keys"), label).click();
+                    assertThat(key.locator("pre")).hasText("length " + name.length());
+                    button(key, "Edit").click();
+                    field(key, "Value").fill("edited\n");
+                    button(key, "Save").click();
+                    assertThat(key).containsText("Saved.");
+                    assertThat(redis.get(name)).isEqualTo("edited\n");
+                });
+            }
+        }
+    }
+
+    @Test
     void afterBackThePrefixBoxShowsWhatIsDeleted() {
         put("w1", "back/kept/a", "v");
         put("w1", "back/other/a", "v");
@@ -416,12 +438,14 @@ class WebPageKeysIT {
                     () -> link(keys, "hash").click(),
                     () -> link(key, "Close").click(),
                     () -> PageBrowser.go(page, "Cluster"),
+                    () -> PageBrowser.database(page).selectOption("1"),
                     () -> page.evaluate("history.back()"),
                     () -> page.evaluate("location.reload()"));
             for (Runnable leave : ways) {
                 PageBrowser.answer(page, false, leave);
                 assertThat(page).hasURL(url);
                 assertThat(field(key, "Value")).hasValue("mine");
+                assertThat(PageBrowser.database(page)).hasValue("0");
             }
             assertThat(PageBrowser.answer(page, true, ways.getFirst())).contains("unsaved changes");
 
@@ -429,7 +453,7 @@ class WebPageKeysIT {
             field(key, "value").fill("mine");
             PageBrowser.answer(page, false, ways.get(2));
             redis.del("unsaved/hash");
-            assertThat(key).containsText("This key does not exist.");
+            assertThat(key).containsText("This key does not exist in database 0.");
             assertThat(field(key, "value")).hasValue("mine");
             assertThat(redis.get("unsaved/string")).isEqualTo("old");
         }
@@ -438,8 +462,8 @@ class WebPageKeysIT {
     @Test
     void aLargeDocumentIsShownAsJsonAndDownloaded() throws IOException {
         String document = "{\"id\":9007199254740993,\"text\":\"" + "ä, b ".repeat(400_000) + "\"}";
-        try (RedisConnection redis = new RedisConnection(cluster.redisPort("w1"))) {
-            assertThat(redis.call("JSON.SET", "long-document", "$", document)).isEqualTo("OK");
+        try (Jedis redis = redis()) {
+            redis.sendCommand(JsonCommand.SET, "long-document", "$", document);
         }
         try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=long-document")) {
             Locator key = card(page, "Key");
@@ -458,7 +482,7 @@ class WebPageKeysIT {
         put("w1", "again/a", "v");
         List<String> requests = new ArrayList<>();
         try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {
-            page.route("**/ui/api/kv?prefix=again*", route -> {
+            page.route("**/ui/api/kv?db=0&prefix=again*", route -> {
                 requests.add(route.request().url());
                 if (requests.size() == 1) {
                     route.fulfill(problem(503, "not-ready", "no worker for now", true));
