@@ -53,7 +53,7 @@
     <quorate.test.flags>-XX:TieredStopAtLevel=1</quorate.test.flags>
     <!-- For tests that compute for long. With the default inlining, the compiler takes a third of their CPU time. -->
     <quorate.computing.flags>-XX:MaxInlineLevel=9 -XX:InlineSmallCode=600 -XX:FreqInlineSize=50</quorate.computing.flags>
-    <!-- They take minutes, and some need root: see docs/testing.md. -->
+    <!-- They take minutes, and some need root: see CONTRIBUTING.md#verification. -->
     <excludedGroups>long</excludedGroups>
     <!-- The unit tests of the slow tier. A module that the quick tier omits selects all its tests. -->
     <quorate.slow.tests>slow</quorate.slow.tests>

@@ -1,4 +1,4 @@
-# Tests every change, runs all tests every night, and publishes a release for a tag such as v0.7.0: docs/install.md#publishing-a-release
+# Tests every change, runs all tests every night, and publishes a release for a tag such as v0.7.0: CONTRIBUTING.md#publishing-a-release
 name: CI
 
 on:

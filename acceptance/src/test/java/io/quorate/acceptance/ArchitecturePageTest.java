@@ -20,7 +20,6 @@ class ArchitecturePageTest {
     private static final List<String> SOURCES = List.of(
             "ARCHITECTURE.md",
             "docs/formats.md",
-            "docs/pacing.md",
             "core/src/main/java",
             "redis/src/main/java",
             "storage/src/main/java",

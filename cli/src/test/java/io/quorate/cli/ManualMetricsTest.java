@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ManualMetricsTest {
+    private static final Path MONITORING = Path.of("../docs/monitoring.md");
     private static final Pattern METRIC = Pattern.compile("quorate_[a-z_]+");
 
     private static final Pattern FAMILY = Pattern.compile("# HELP (quorate_\\w+) (.*)\n# TYPE \\w+ (\\w+)\n(.*)");
@@ -79,27 +80,36 @@ class ManualMetricsTest {
     void theReferenceMatchesTheCode() throws IOException {
         String table = FAMILY.matcher(scrape())
                 .results()
-                .map(family -> "| `%s` | %s | %s | %s |\n"
-                        .formatted(family.group(1), family.group(3), labels(family.group(4)), family.group(2)))
+                .map(family -> "| `%s%s` | %s |\n".formatted(family.group(1), labels(family.group(4)), family.group(2)))
                 .sorted()
-                .collect(Collectors.joining("", "|---|---|---|---|\n", ""));
+                .collect(Collectors.joining("", "| Metric | Description |\n|---|---|\n", ""));
         assertThat(table).contains("quorate_workers_up");
-        assertThat(Files.readString(Path.of("../docs/metrics.md")))
-                .withFailMessage("Replace the table in docs/metrics.md with:%n%n%s", table)
+        assertThat(Files.readString(MONITORING))
+                .withFailMessage("Replace the table in docs/monitoring.md with:%n%n%s", table)
                 .endsWith(table);
+    }
+
+    @Test
+    void theNameOfAMetricShowsItsType() {
+        assertThat(FAMILY.matcher(scrape()).results().toList()).isNotEmpty().allSatisfy(family -> {
+            String name = family.group(1);
+            String other = name.matches(".*_(requests|commands)_seconds") ? "histogram" : "gauge";
+            assertThat(family.group(3)).as(name).isEqualTo(name.endsWith("_total") ? "counter" : other);
+        });
     }
 
     private static String labels(String sample) {
         return Pattern.compile("[{,](?!le=)(\\w+)=")
                 .matcher(sample)
                 .results()
-                .map(label -> "`" + label.group(1) + "`")
-                .collect(Collectors.joining(", "));
+                .map(label -> label.group(1))
+                .collect(Collectors.joining(",", "{", "}"))
+                .replace("{}", "");
     }
 
     @Test
     void everyAlertHasItsAdvice() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/production.md")))
+        assertThat(Files.readString(MONITORING))
                 .contains(Pattern.compile("alert: (\\w+)")
                         .matcher(Files.readString(Path.of("../deploy/helm/alerts.yml")))
                         .results()

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every link in the manual resolves, and the index of decision records lists each one. */
@@ -20,6 +21,7 @@ class ManualPagesTest {
     private static final List<String> DIRECTORIES = List.of("", "docs", "docs/adr", "spec", "benchmarks");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]*)\\)");
+    private static final Pattern MENTION = Pattern.compile("(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern RECORD_IN_INDEX = Pattern.compile("(?m)^- (\\[\\d+\\. .*)$");
     private static final Pattern NOT_IN_ANCHORS = Pattern.compile("[^\\p{L}\\p{N} _-]");
@@ -45,6 +47,27 @@ class ManualPagesTest {
         }
         assertThat(found(RECORD_IN_INDEX, ROOT.resolve("docs/adr/README.md")))
                 .containsExactlyInAnyOrderElementsOf(entries);
+    }
+
+    @Test
+    void everyPageThatAMessageOrACommentNamesExists() throws IOException {
+        List<String> links = new ArrayList<>();
+        try (DirectoryStream<Path> modules =
+                Files.newDirectoryStream(ROOT, module -> Files.exists(module.resolve("src/main")))) {
+            for (Path module : modules) {
+                try (Stream<Path> files = Files.walk(module.resolve("src/main"))) {
+                    for (Path file : files.filter(each -> each.toString().matches(".*\\.(java|js|json)"))
+                            .toList()) {
+                        links.addAll(found(MENTION, file));
+                    }
+                }
+            }
+        }
+        assertThat(links)
+                .isNotEmpty()
+                .allSatisfy(link -> assertThat(leadsSomewhere(ROOT.resolve("README.md"), link))
+                        .as(link)
+                        .isTrue());
     }
 
     @Test

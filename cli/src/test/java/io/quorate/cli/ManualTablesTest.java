@@ -30,7 +30,8 @@ import picocli.CommandLine.Model.OptionSpec;
 class ManualTablesTest {
     private static final Path COMMAND_LINE = Path.of("../docs/cli.md");
     private static final Path CONFIGURATION = Path.of("../docs/configuration.md");
-    private static final Path REDIS = Path.of("../docs/redis-limits.md");
+    private static final Path SEPARATE = Path.of("../docs/separate.md");
+    private static final Path ERRORS = Path.of("../docs/problems.md");
     private static final Pattern CODE = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z0-9-]*");
     private static final Pattern COMMAND = Pattern.compile("([a-z-]+)( [a-z][a-z-]*)?( .*)?");
@@ -85,7 +86,7 @@ class ManualTablesTest {
 
     @Test
     void theRedisErrorTableListsEveryProblem() throws IOException {
-        assertThat(rows(REDIS, "Error").stream()
+        assertThat(rows(ERRORS, "Error").stream()
                         .flatMap(row -> codeIn(row.get(1)).map(problem -> row.getFirst() + " " + problem)))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(Problem.values())
                         .map(problem -> "`" + problem.redisError() + "` " + problem.type())
@@ -93,26 +94,42 @@ class ManualTablesTest {
     }
 
     @Test
-    void theSettingsTableMatchesTheDeclarations() throws IOException {
-        String table = settingsTable();
-
-        assertThat(Files.readString(CONFIGURATION) + "\n")
-                .withFailMessage("Replace the table of settings in docs/configuration.md with:%n%n%s", table)
-                .contains("\n" + table + "\n");
+    void theSettingsTablesMatchTheDeclarations() throws IOException {
+        assertHasTable(CONFIGURATION, Setting.of(Role.NODE), Role.NODE);
+        assertHasTable(
+                SEPARATE,
+                Arrays.stream(Setting.values())
+                        .filter(setting -> !setting.appliesTo(Role.NODE))
+                        .toList(),
+                Role.WORKER);
     }
 
-    private static String settingsTable() {
-        StringBuilder table =
-                new StringBuilder("| Setting | Default | Applies to | Description |\n|---|---|---|---|\n");
-        for (Setting setting : Setting.values()) {
-            table.append("| `%s` | %s | %s | %s |\n"
+    @Test
+    void theHelpHasTheDefaultsOfItsCommand() {
+        assertThat(helpOf("serve", Setting.REDIS_PROFILE)).contains("Default: yes.");
+        assertThat(helpOf("worker", Setting.REDIS_PROFILE)).contains("Default: no.");
+        assertThat(helpOf("serve", Setting.JOIN)).doesNotContain("Default: no.");
+        assertThat(helpOf("controller", Setting.JOIN)).contains("Default: no.");
+    }
+
+    private String helpOf(String command, Setting setting) {
+        CommandLine line = Objects.requireNonNull(commands.get(command));
+        return String.join(" ", line.getCommandSpec().findOption(setting.flag()).description());
+    }
+
+    private static void assertHasTable(Path page, List<Setting> settings, Role role) throws IOException {
+        StringBuilder table = new StringBuilder("| Setting | Default | Description |\n|---|---|---|\n");
+        for (Setting setting : settings) {
+            String shown = setting.shownDefault(role);
+            table.append("| `%s` | %s | %s |\n"
                     .formatted(
                             setting.variable(),
-                            setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`",
-                            processesOf(setting),
+                            shown.isEmpty() ? "" : "`" + shown + "`",
                             asMarkdown(setting.description())));
         }
-        return table.toString();
+        assertThat(Files.readString(page) + "\n")
+                .withFailMessage("Replace the table of settings in %s with:%n%n%s", page, table)
+                .contains("\n" + table + "\n");
     }
 
     /** Formats quoted words, names in upper case, and paths or addresses with placeholders as code. */
@@ -120,16 +137,6 @@ class ManualTablesTest {
         return description
                 .replaceAll("(?<!\\w)'([^']+)'", "`$1`")
                 .replaceAll("\\b(ADDRESS|HOST|PORT|FLUSH[A-Z]+|[A-Z]+_[A-Z_]+)\\b|\\S+[@<][^\\s,.]+", "`$0`");
-    }
-
-    private static String processesOf(Setting setting) {
-        Map<Role, String> names =
-                Map.of(Role.CONTROLLER, "controller", Role.WORKER, "worker", Role.CLUSTER, "up", Role.NODE, "serve");
-        String processes = Arrays.stream(Role.values())
-                .filter(setting::appliesTo)
-                .map(names::get)
-                .collect(Collectors.joining(", "));
-        return processes.equals("controller, worker, up, serve") ? "all" : processes;
     }
 
     /** Returns all executable commands, including subcommands. */

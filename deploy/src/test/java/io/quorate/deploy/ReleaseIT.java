@@ -177,23 +177,23 @@ class ReleaseIT {
     @Test
     @Tag("long")
     void theProjectsOfTheManualWork() throws IOException {
-        String pom = block("java-client.md", "xml");
+        String pom = block(0, "xml");
         write("pom.xml", pom);
-        write("src/main/java/Hello.java", block("java-client.md", "java"));
+        write("src/main/java/Hello.java", block(0, "java"));
         String maven = "mvn -B -ntp -Dmaven.repo.local=repository ";
         assertThat(shell("cp -r \"$RELEASE/maven\" . && " + maven
                         + "-q compile dependency:copy-dependencies; ls target/dependency"))
                 .matches("(?s)[^q]*quorate-api\\S+\nquorate-client\\S+\n");
 
-        write("pom.xml", pom.replace("\n  </dependencies>", block("junit.md", "xml") + "</dependencies>"));
-        write("src/test/java/VisitsTest.java", block("junit.md", "java"));
+        write("pom.xml", pom.replace("\n  </dependencies>", block(1, "xml") + "</dependencies>"));
+        write("src/test/java/VisitsTest.java", block(1, "java"));
         assertThat(shell(maven + "test")).contains("Tests run: 2, Failures: 0, Errors: 0");
     }
 
-    private static String block(String page, String language) throws IOException {
-        return Files.readString(ROOT.resolve("docs").resolve(page))
+    private static String block(int index, String language) throws IOException {
+        return Files.readString(ROOT.resolve("docs/java-client.md"))
                 // A Java block without imports is a fragment, not a program.
-                .split("```" + language + "\n(?=<|import )", 2)[1]
+                .split("```" + language + "\n(?=<|import )", -1)[index + 1]
                 .split("```", 2)[0];
     }
 

@@ -107,7 +107,8 @@ class KubernetesIT {
         container.getPorts().forEach(port -> ports.put(port.getName(), name(pod) + ":" + port.getContainerPort()));
         Map<String, String> variables = environment(pod, "127.0.0.1");
         Pattern.compile("`(SENTINEL_PORT|CLUSTER_PORT)=(\\d+)")
-                .matcher(Files.readString(Path.of("../docs/kubernetes.md")))
+                .matcher(Files.readString(Path.of("../docs/kubernetes.md"))
+                        + Files.readString(Path.of("../docs/separate.md")))
                 .results()
                 .forEach(setting -> variables.put(setting.group(1), setting.group(2)));
         Settings settings = Settings.of(Role.WORKER, Map.of(), variables, PropertiesFile.NONE);

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * Runs the commands of the migration page in Bash, under BullMQ load, and changes only their ports. {@code
  * -Dquorate.migration.keys} sets the size.
  *
- * <p>The two migrations use different databases, so they share one cluster, which has the flags of both, and in a small run few partitions. A large run has separate processes, so that a worker can be killed.
+ * <p>The two migrations use different databases, so they share one cluster, of {@code up} with the profile in place of three nodes, and in a small run few partitions. A large run has separate processes, so that a worker can be killed.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
@@ -86,15 +86,16 @@ class MigrationManualIT {
                 .results()
                 .map(block -> block.group(1))
                 .toList();
-        assertThat(blocks).hasSize(13);
+        assertThat(blocks).hasSize(11);
     }
 
     @BeforeAll
     void startQuorate() throws IOException {
         install("quorate", List.of(Programs.QUORATE, "\"$@\""));
-        String clusterFlags =
-                blocks.get(11).strip().replace("quorate up --port 8000", "").replace("27001", "28001");
-        start("up", blocks.get(0).strip() + clusterFlags + (IS_LARGE ? " --processes" : " --partitions 8"));
+        start(
+                "up",
+                "quorate up --port 8100 --redis-profile --redis-port 6479 --sentinel-port 27001 --partitioner crc16"
+                        + " --cluster-port 28001" + (IS_LARGE ? " --processes" : " --partitions 8"));
     }
 
     @AfterAll
@@ -118,7 +119,7 @@ class MigrationManualIT {
     @Test
     @Order(1)
     void fromSentinelAndBack() throws Exception {
-        variables = blocks.get(1);
+        variables = blocks.get(0);
         server(6_379, "");
         server(6_380, "--replicaof 127.0.0.1 6379");
         for (int sentinel : SENTINELS) {
@@ -188,25 +189,25 @@ class MigrationManualIT {
     private void migrateBack(String mode, List<Integer> addresses, List<Integer> workers, boolean hasFaults)
             throws Exception {
         Process application = application("returned", mode, workers);
-        run("unblock", blocks.get(6));
-        Process follow = follow("reverse", blocks.get(7));
+        run("unblock", blocks.get(5));
+        Process follow = follow("reverse", blocks.get(6));
         if (hasFaults) {
             follow.destroyForcibly().waitFor();
-            follow = follow("resumed", blocks.get(7));
+            follow = follow("resumed", blocks.get(6));
             int master = master();
             String worker = "w" + (7_000 + master == scoring ? 1 : master);
             quorate.run(Programs.words("quorate " + (IS_LARGE ? "kill " : "stop ") + worker));
             quorate.run(Programs.words("quorate start " + worker));
         }
-        run("compare-back", blocks.get(8));
-        run("cutover-back", blocks.get(9));
+        run("compare-back", blocks.get(7));
+        run("cutover-back", blocks.get(8));
         scoring = scoring == 0 ? 0 : 6_379;
         switchTo("returned", addresses);
         stop("returned", application, 10_000);
         String last = hasFaults ? "resumed" : "reverse";
         awaitSuccess(last, follow);
         programs.printed(last).lines().filter(line -> line.contains("again")).forEach(LOG::warn);
-        run("allow", blocks.get(10));
+        run("allow", blocks.get(9));
     }
 
     private Process follow(String name, String block) throws IOException {
@@ -222,7 +223,7 @@ class MigrationManualIT {
     @Test
     @Order(2)
     void fromAClusterOfThreeShards() throws Exception {
-        variables = blocks.get(12);
+        variables = blocks.get(10);
         List<Integer> shards = List.of(6_379, 6_380, 6_381);
         for (int shard : shards) {
             server(
@@ -244,10 +245,10 @@ class MigrationManualIT {
         }
         eventually(() -> assertThat(quorate.printed("up").lines()).contains("ready"));
         Process application = application("application", mode, addresses);
-        run("check", blocks.get(2));
+        run("check", blocks.get(1));
 
         long startNanos = System.nanoTime();
-        Process killed = start("killed", blocks.get(3));
+        Process killed = start("killed", blocks.get(2));
         // Keys are in a random order in a snapshot, so this is about the middle of it.
         String sample = IntStream.range(0, 100).mapToObj(key -> "key:" + key).collect(Collectors.joining(" "));
         String count = "SELECT " + (mode.equals("cluster") ? 16 : 0) + "; EXISTS " + sample;
@@ -255,11 +256,11 @@ class MigrationManualIT {
                 .until(() -> !killed.isAlive() || call(7_003, count).matches(":([5-9].|100)\r\n"));
         assertThat(killed.isAlive()).as(programs.printed("killed")).isTrue();
         killed.destroyForcibly().waitFor();
-        Process follow = follow("follow", blocks.get(3));
+        Process follow = follow("follow", blocks.get(2));
         LOG.warn("both runs of follow, {} ms", (System.nanoTime() - startNanos) / 1_000_000);
 
-        run("compare", blocks.get(4));
-        run("cutover", blocks.get(5));
+        run("compare", blocks.get(3));
+        run("cutover", blocks.get(4));
         scoring = scoring == 0 ? 0 : survivor();
         switchTo("application", workers);
         stop("application", application, 5_000);
@@ -368,7 +369,10 @@ class MigrationManualIT {
                     case 26_379, 26_380, 26_381 -> documented - 26_379 + 204;
                     case 27_001, 27_002, 27_003 -> documented - 27_001 + 101;
                     case 28_001, 28_002, 28_003 -> documented - 28_001 + 105;
-                    case 7_001, 7_002, 7_003, 8_000 -> documented - 8_000;
+                    case 7_001, 7_002, 7_003 -> documented - 8_000;
+                    case 6_479 -> -999;
+                    case 6_579 -> -998;
+                    case 8_100 -> 0;
                     default -> throw new IllegalArgumentException("unknown port " + documented);
                 };
     }

@@ -12,6 +12,7 @@ import io.quorate.acceptance.torture.machine.RunTag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ import redis.clients.jedis.Jedis;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs the commands of the tutorial and of serve.md in Bash, on machines that are network namespaces. */
+/** Runs the commands of the tutorial, a takeover and a restore in Bash, on machines that are network namespaces. */
 class ServeManualIT {
     private static final Logger LOG = LoggerFactory.getLogger(ServeManualIT.class);
     private static final List<String> MACHINES = List.of("m1", "m2", "m3");
@@ -77,21 +78,21 @@ class ServeManualIT {
 
     @Test
     void aValkeyUnderLoadBecomesThreeNodesAndTheFirstIsKilled() throws Exception {
-        List<String> blocks = blocks("serve.md", 6);
+        List<String> blocks = blocks("redis-server.md", 4);
         startValkey();
         Process application = startApplication();
         awaitMoreJobs();
 
-        List<String> takeover = blocks.get(1).strip().lines().map(String::strip).toList();
+        List<String> takeover = blocks.get(0).strip().lines().map(String::strip).toList();
         run("m1", takeover.getFirst());
         eventually(() -> assertThat(programs.printed("valkey")).contains("bye bye"));
         Process first = serve("m1", "first", takeover.getLast());
-        run("m1", blocks.get(2));
+        run("m1", blocks.get(1));
         awaitMoreJobs();
         int before = progress().size();
-        serve("m2", "second", "cd m2 && exec " + blocks.get(3).strip());
-        serve("m3", "third", "cd m3 && exec " + blocks.get(3).strip());
-        eventually(() -> assertThat(run("m2", blocks.get(4))).contains(GROWN));
+        serve("m2", "second", "cd m2 && exec " + blocks.get(2).strip());
+        serve("m3", "third", "cd m3 && exec " + blocks.get(2).strip());
+        eventually(() -> assertThat(run("m2", blocks.get(3))).contains(GROWN));
         awaitMoreJobs();
 
         List<JsonNode> joins = progress().subList(before - 1, progress().size());
@@ -104,7 +105,7 @@ class ServeManualIT {
                         .max()
                         .orElseThrow());
 
-        eventually(() -> assertThat(run("m2", blocks.get(4).replace("status", "database list")))
+        eventually(() -> assertThat(run("m2", blocks.get(3).replace("status", "database list")))
                 .doesNotContain("?"));
 
         first.destroyForcibly().waitFor();
@@ -121,18 +122,38 @@ class ServeManualIT {
         }
     }
 
+    @Test
+    void aKeyThatARedisClientHasDeletedIsRestored() throws Exception {
+        List<String> blocks = blocks("backup.md", 8);
+        serve("m1", "node", "quorate serve");
+        run("m1", blocks.get(0));
+        eventually(() -> run("m1", "quorate backup list backups | grep '^1 '"));
+        run("m1", blocks.get(1));
+
+        List<String> versions = run("m1", blocks.get(2))
+                .lines()
+                .filter(line -> line.matches("\\d{4}-.*"))
+                .toList();
+        assertThat(versions).hasSize(2);
+        assertThat(versions.getFirst()).endsWith("Ada");
+        assertThat(versions.getLast()).contains("deleted");
+        Instant before = Instant.parse(versions.getLast().split(" ", 2)[0]).minusSeconds(1);
+
+        assertThat(run("m1", blocks.get(3).replaceFirst("--at \\S+", "--at " + before)))
+                .endsWith("Ada\n");
+    }
+
     /** Half of the keys are in the base of the append-only files, and half in their later writes. */
     private void startValkey() throws IOException {
-        install("valkey-cli", Oracle.command("cli", "").getFirst());
         Files.createDirectory(programs.directory.resolve("valkey"));
         for (String machine : List.of("m2", "m3")) {
             Path home = Files.createDirectory(programs.directory.resolve(machine));
             Files.createSymbolicLink(home.resolve("secret"), programs.directory.resolve("secret"));
         }
         Files.writeString(
-                programs.directory.resolve("valkey.conf"),
+                programs.directory.resolve("redis.conf"),
                 "requirepass %s\nappendonly yes\ndir %s/valkey\n".formatted(PASSWORD, programs.directory));
-        programs.start("valkey", Map.of("LC_ALL", "C"), network.inside("m1", Oracle.command("server", "valkey.conf")));
+        programs.start("valkey", Map.of("LC_ALL", "C"), network.inside("m1", Oracle.command("server", "redis.conf")));
         eventually(() -> assertThat(programs.printed("valkey")).contains("Ready to accept"));
         try (Jedis redis = connect("m1")) {
             IntStream.range(0, KEYS / 2).forEach(key -> redis.set("key:" + key, "value"));
@@ -221,7 +242,7 @@ class ServeManualIT {
     private Process shell(String machine, String name, String script) throws IOException {
         Map<String, String> environment = Map.of("PATH", programs.directory + ":" + System.getenv("PATH"));
         String local = script.replace("10.0.0.1", network.host("m1"))
-                .replace("/var/lib/valkey", programs.directory + "/valkey")
+                .replace("/var/lib/redis", programs.directory + "/valkey")
                 .replace("$PASSWORD", PASSWORD);
         return programs.start(name, environment, network.inside(machine, List.of("bash", "-ec", local)));
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The section "Securing a production cluster" of {@code docs/security.md}, run as it is written, on free ports. */
+/** The section "Securing a production cluster" of {@code docs/separate.md}, run as it is written, on free ports. */
 @Tag("extended")
 class SecureServersIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -72,7 +72,7 @@ class SecureServersIT {
     }
 
     private List<String> steps() throws IOException {
-        String section = Files.readString(Path.of("../docs/security.md"))
+        String section = Files.readString(Path.of("../docs/separate.md"))
                 .split("\n## Securing a production cluster\n", 2)[1]
                 .split("\n## ", 2)[0];
         return BLOCK.matcher(section.replace(":8000", ":" + port))

@@ -13,7 +13,7 @@ class JavaExamplesTest {
     @Test
     void everyExampleCompilesOnJava17(@TempDir Path directory) throws IOException {
         List<String> sources = new ArrayList<>();
-        for (String page : List.of("java-client.md", "recipes.md", "junit.md")) {
+        for (String page : List.of("java-client.md", "recipes.md")) {
             List<String> blocks = Examples.blocks(page, "java");
             assertThat(blocks).isNotEmpty().noneMatch(block -> block.contains("import io.quorate.api.*"));
             blocks.forEach(block -> sources.add(Examples.source("Example" + sources.size(), block)));

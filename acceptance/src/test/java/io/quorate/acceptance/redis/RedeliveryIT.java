@@ -47,8 +47,8 @@ class RedeliveryIT {
     /** How long the clients in this test work on a job. */
     private static final Duration WORK = Duration.ofSeconds(1);
 
-    private static final String FLAGS = find("docs/redis.md", "`quorate up (--redeliver.*?)`");
-    private static final URI URL = URI.create(find("docs/redis.md", "`(redis://localhost:7001/\\d+)`"));
+    private static final String FLAGS = find("docs/separate.md", "`(--redeliver.*?)`");
+    private static final URI URL = URI.create(find("docs/separate.md", "`(redis://localhost:7001/\\d+)`"));
     private static final int DATABASE = Integer.parseInt(URL.getPath().substring(1));
 
     private static final ClusterUnderTest CLUSTER = ClusterUnderTest.up(

@@ -19,7 +19,7 @@ public record ClusterOperator(QuorateStore cluster) {
     /** Beside a load, more frequent polls would take more CPU than a restart does. */
     private static final Duration RARE_INTERVAL = Duration.ofSeconds(1);
 
-    /** What docs/upgrade.md allows a restarted worker. */
+    /** What docs/operations.md#upgrading allows a restarted worker. */
     private static final long WARM_UP_MILLIS = 25_000;
 
     /** An operation of {@link ClusterControl}. */

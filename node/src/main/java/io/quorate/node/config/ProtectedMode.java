@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * authenticate them (ADR 130). A node for which PROTECTED_MODE is set starts with either value.
  */
 public final class ProtectedMode {
-    private static final String CERTIFICATES = "Set TLS_DIR and REQUIRE_AUTH, as docs/security.md describes.";
+    private static final String CERTIFICATES = "Set TLS_DIR and REQUIRE_AUTH, as docs/separate.md describes.";
 
     private ProtectedMode() {}
 

@@ -51,8 +51,9 @@ public enum Setting {
                     "up to six URLs of nodes, such as http://10.0.0.1:8000, or yes, no or auto",
                     either(either(bool(), choice("auto")), listOf(url(true), 6))::accepts),
             "no",
-            "For 'serve', comma-separated URLs of nodes of the cluster to join, or 'no' to create one without listening for an existing one first. Otherwise, whether a controller with an empty data directory waits for 'quorate controller add' instead of "
-                    + "creating a cluster. With 'auto', it creates one only if all of CONTROLLERS have replied that they are empty too.",
+            "Comma-separated URLs of nodes of the cluster to join, or 'no' to create one without listening for an existing one first. "
+                    + "A separate controller with an empty directory waits for 'quorate controller add' with 'yes', and with "
+                    + "'auto' creates a cluster only if all of CONTROLLERS are empty too.",
             CONTROLLER),
     ID(
             nodeId(),
@@ -89,8 +90,8 @@ public enum Setting {
     REDIS_PORT(
             either(port(), choice("off")),
             "",
-            "Port for Redis clients, or 'off'; for 'up', the port of the first worker. Default: PORT - 1000, or off if "
-                    + "PORT is 1000 or lower.",
+            "Port for Redis clients, or 'off'; for 'up', the port of the first worker. Default: 6379 with the profile, and "
+                    + "otherwise 7001. It moves with PORT, and is off if that is too low.",
             WORKER,
             CLUSTER),
     REDIS_BIND(
@@ -109,7 +110,7 @@ public enum Setting {
     REDIS_DATABASE(
             range(0, 255),
             "0",
-            "Number of the sharded database; 16 with the profile. The cluster stores it. Another value on a node changes it "
+            "Number of the sharded database; the profile makes it 16. The cluster stores it. Another value on a node changes it "
                     + "if no keys would get another number, or once all nodes have that value.",
             WORKER,
             CLUSTER),
@@ -230,7 +231,7 @@ public enum Setting {
     REDELIVER(
             listOf(range(0, 255), 256),
             "",
-            "Comma-separated numbers of unsharded databases in which a popped element is put back if its client may not have received it. Overrides the cluster's setting.",
+            "Comma-separated numbers of unsharded databases in which a popped element is put back if its client may not have received it. Overrides the cluster's setting, which with the profile is all of them.",
             WORKER,
             CLUSTER),
     SCRIPT_STEPS(
@@ -352,7 +353,7 @@ public enum Setting {
     DATA_DIR(
             text(),
             "",
-            "Data directory. Default: ./quorate-data/<id>, or /app/data in the container image.",
+            "Data directory. Default: ./quorate-data/node for 'serve', otherwise ./quorate-data/<id>, and /app/data in the container image.",
             CONTROLLER,
             WORKER),
     ZONE(
@@ -396,14 +397,14 @@ public enum Setting {
     REPLICAS(
             range(1, Limits.MAX_REPLICAS),
             "3",
-            "Replicas per partition in a new cluster. Change it later with 'quorate config set'.",
+            "Replicas per partition in a new cluster; without it, 'serve' grows to 3. Change it later with 'quorate config set'.",
             CONTROLLER,
             CLUSTER),
     WRITE_QUORUM(
             range(1, Limits.MAX_REPLICAS),
             "2",
-            "Replicas that must have a write on disk before it is acknowledged, in a new cluster. Change it "
-                    + "later with 'quorate config set'.",
+            "Replicas that must have a write on disk before it is acknowledged, in a new cluster; without it, "
+                    + "'serve' grows to 2. Change it later with 'quorate config set'.",
             Role.values()),
     LOOPS(
             either(range(1, LoopId.MAX_LOOPS), choice("auto")),
@@ -515,6 +516,21 @@ public enum Setting {
     /** The default value; empty if there is none, or if the description explains it. */
     public String defaultValue() {
         return defaultValue;
+    }
+
+    /** The default that the help and the manual show. A node with both roles has the profile, and grows by itself. */
+    public String shownDefault(Role role) {
+        if (role != Role.NODE) {
+            return defaultValue;
+        }
+        return switch (this) {
+            case JOIN, REPLICAS, WRITE_QUORUM -> "";
+            case REDIS_PROFILE, ALLOW_FLUSH -> "yes";
+            case REDIS_DATABASE -> "16";
+            case SENTINEL_PORT -> "26379";
+            case CHUNK_STRINGS_ABOVE -> "16KiB";
+            default -> defaultValue;
+        };
     }
 
     public String description() {

@@ -118,7 +118,7 @@ final class Founding {
                     "The data directory " + config.directory() + " is empty, but had a node of a larger"
                             + " cluster, whose other nodes are not running. They may have the only copy of the data, so this node"
                             + " creates no cluster. Start them, and then this node with --join. If they have no majority of"
-                            + " the votes, see docs/growth.md#recovery. For a new, empty cluster, remove "
+                            + " the votes, see docs/recovery.md#losing-most-voters. For a new, empty cluster, remove "
                             + String.join(" and ", markers) + ".");
         }
         return call.map(caller -> called(id, caller)).orElseGet(() -> NodeIdentity.create(id, true));

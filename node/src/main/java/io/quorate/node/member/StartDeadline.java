@@ -70,7 +70,7 @@ final class StartDeadline {
             return Optional.of("No active controller has answered" + ending() + "The last attempt: " + failure
                     + ". This node's data is unchanged. Check --join, start the other nodes, and then this one again."
                     + " If most nodes with a vote were lost or emptied, or have created another cluster since, keep this"
-                    + " node's data, and see docs/growth.md#recovery.");
+                    + " node's data, and see docs/recovery.md#losing-most-voters.");
         }
         List<String> missing =
                 unmet.stream().filter(check -> !check.equals(Gate.CHECK)).toList();
@@ -86,7 +86,7 @@ final class StartDeadline {
                             + Advice.unusable(home)
                     : "This node has data of one cluster, but has reached a node of another. Its data is unchanged; do not"
                             + " delete it. Correct --join, or if that node was emptied and has created a new cluster,"
-                            + " stop it, and recover this one: see docs/growth.md#recovery.";
+                            + " stop it, and recover this one: see docs/recovery.md#losing-most-voters.";
         }
         return isAlone && DAMAGE.matcher(failure).find() && !failure.contains(" in use")
                 ? Sentence.terminated(failure) + " " + Advice.unusable(home)

@@ -21,7 +21,7 @@ enum Refusal {
     CLUSTER(
             "no",
             "is not supported. Remove it, and add nodes with --join. For Redis Cluster clients, see"
-                    + " docs/redis-failover.md.",
+                    + " docs/redis.md#failover.",
             "cluster-enabled"),
     SENTINEL(
             Refusal.NEVER,

@@ -20,7 +20,7 @@ record RedisDirectory(RedisFiles files) {
     /** Redis prints the line of a manifest that it cannot parse. */
     private static final String REFUSAL =
             FoundFiles.GUARD + " of this directory, and Redis would start on old data or none."
-                    + " Start Quorate, and stop it with SHUTDOWN SAVE (docs/redis-snapshots.md).\n";
+                    + " Start Quorate, and stop it with SHUTDOWN SAVE (docs/backup.md#rdb-snapshots).\n";
 
     /** A shutdown copies no larger snapshot. */
     private static final long MAX_COPY_BYTES = 256 << 20;
@@ -90,7 +90,7 @@ record RedisDirectory(RedisFiles files) {
             guard(
                     files.manifest(),
                     FoundFiles.GUARD + " in " + files.dbFilename()
-                            + ". Delete this file, and start Redis with --appendonly no (docs/redis-snapshots.md).\n");
+                            + ". Delete this file, and start Redis with --appendonly no (docs/backup.md#rdb-snapshots).\n");
         } else {
             Files.delete(files.manifest());
         }

@@ -25,7 +25,7 @@ final class CollectionSteps {
     /** Makes a few elements fill a page. */
     private static final String PADDING = "-" + "x".repeat(40);
 
-    /** By how much log time may fall behind real time, over all changes of leader (docs/testing.md). */
+    /** By how much log time may fall behind real time, over all changes of leader (CONTRIBUTING.md#verification). */
     private static final long MAX_CLOCK_OFFSET_MILLIS = 10_000;
 
     /** Keeps the expiry times apart, so that one does not pass for an earlier one that is late. */

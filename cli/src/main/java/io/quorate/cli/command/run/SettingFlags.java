@@ -29,7 +29,7 @@ public final class SettingFlags {
                                     : new String[] {setting.flag()})
                     .paramLabel("VALUE")
                     .type(String.class)
-                    .description(description(setting));
+                    .description(description(setting, role));
             spec.addOption(
                     (setting == Setting.REDIS_PROFILE ? option.arity("0..1").fallbackValue("yes") : option).build());
         }
@@ -42,8 +42,8 @@ public final class SettingFlags {
     }
 
     /** Escapes {@code %}, which picocli treats as a format specifier. */
-    private static String description(Setting setting) {
-        String fallback = setting.defaultValue().isEmpty() ? "" : " Default: " + setting.defaultValue() + ".";
+    private static String description(Setting setting, Role role) {
+        String fallback = setting.shownDefault(role).isEmpty() ? "" : " Default: " + setting.shownDefault(role) + ".";
         return (setting.description() + fallback + " Variable: " + setting.variable() + ".").replace("%", "%%");
     }
 
