@@ -25,6 +25,8 @@ import io.quorate.client.WatchOptions;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
 import io.quorate.client.lock.Lease;
+import io.quorate.core.key.Database;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
@@ -50,7 +52,13 @@ class DatabasesIT {
             "--redis-port=" + ports,
             "--sentinel-port=" + (ports + 100));
     private final ContractClient http = new ContractClient(cluster);
-    private final Jedis redis = new Jedis("127.0.0.1", cluster.redisPort("w1"), 30_000);
+    private final Jedis redis = new Jedis(
+            URI.create("redis://"
+                    + cluster.get("c1", "/map")
+                            .json()
+                            .at("/workers/w1/redis/standalone")
+                            .asString()),
+            30_000);
     private final QuorateClient client = QuorateClient.builder()
             .address(cluster.address("c1"))
             .deadline(Duration.ofSeconds(20))
@@ -139,7 +147,7 @@ class DatabasesIT {
 
     @Test
     void theEmptyKeyTheLongestAndTheNamesOfInternalRecordsAreOrdinary() {
-        String longest = "\u0001".repeat(Limits.MAX_KEY_BYTES - 1);
+        String longest = "\u0001".repeat(Database.ALL.getLast().maxNameBytes() - 1);
         List<String> names = List.of("", longest + "a", longest + "b", ".quorate-functions", ".quorate-search-indexes");
         List<Element> list = List.of(Element.of(Element.Kind.VALUE, Bytes.utf8("x")));
         for (int number : new int[] {0, 16}) {
