@@ -4,6 +4,7 @@ import static io.quorate.http.HttpFixture.send;
 import static io.quorate.http.HttpFixture.sendBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.access.AccessRules;
 import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
@@ -227,9 +228,12 @@ class ControllerHttpTest {
         FakeControllerService standby = new FakeControllerService();
         standby.active = false;
         standby.activeController = Optional.of("http://127.0.0.1:" + port);
+        standby.rules = AccessRules.UNKNOWN;
         int other = fixture.controller(standby);
         for (String path : List.of(
                 "/health",
+                "/admin/whoami",
+                "/ui/api/whoami",
                 "/workers",
                 "/partitions",
                 "/map?key=a%2Fb",

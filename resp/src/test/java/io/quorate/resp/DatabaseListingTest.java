@@ -8,9 +8,10 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
-import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisOutcome;
@@ -203,7 +204,10 @@ class DatabaseListingTest {
         List.of(0, 1, 10).forEach(database -> in(database, "SET a v EX 100"));
         Authorizer roles = new Authorizer();
         roles.update(AccessRules.NONE
-                .withRole("one", List.of(Grant.parse("write:{redis:1}").orElseThrow()))
+                .withRole(
+                        "one",
+                        List.of(GrantSyntax.parse("write-db:1", Numbering.DEFAULT)
+                                .orElseThrow()))
                 .withUser("ann", new AccessRules.User("", List.of("one")))
                 .with(Security.REQUIRED));
         FakeConnection ann = connect(new AccessService() {

@@ -1,6 +1,10 @@
 package io.quorate.core.access;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
+import io.quorate.core.key.Numbering;
 
 /** The error for a request that fails authentication or authorization. */
 public record Denial(Problem problem, String detail) {
@@ -19,6 +23,17 @@ public record Denial(Problem problem, String detail) {
     public Denial of(String subject) {
         String shown = abbreviate(subject, MAX_SUBJECT_CHARS).replaceAll("\\p{Cc}", "?");
         return problem == Problem.FORBIDDEN ? new Denial(problem, detail + " Denied: " + shown + ".") : this;
+    }
+
+    /** Tells a caller who may not read a stored key or prefix of the sharded database that it may in database 0. */
+    public Denial withHint(Bytes stored, Permissions permissions, Numbering numbering) {
+        return problem == Problem.FORBIDDEN
+                        && Database.of(stored).isSharded()
+                        && Key.isKey(stored)
+                        && !permissions.canRead(stored)
+                        && permissions.canRead(numbering.database(0).storedPrefix(stored))
+                ? new Denial(problem, detail + " They allow reading it in database 0, where Redis clients start.")
+                : this;
     }
 
     /** Omits the middle of a long description of a request. */

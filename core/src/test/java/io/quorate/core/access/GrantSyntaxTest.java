@@ -137,6 +137,23 @@ class GrantSyntaxTest {
                         .isEqualTo(rewritten.canRead(key)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "read-db:0:app:, app:1, true",
+        "read-db:0:app:, other, false",
+        "read-db:1, app:1, false",
+        "read:, app:1, false",
+        "read-db:0, %1}a, false",
+        "read-db:0, .quorate-functions, false"
+    })
+    void aDenialNamesDatabase0OnlyToThoseWhoMayReadTheKeyThere(String grant, String key, boolean hasHint) {
+        Denial denial = Caller.delegated("ann", "")
+                .denial()
+                .withHint(Bytes.utf8(stored(key)), new Permissions(List.of(written(grant))), PROFILE);
+
+        assertThat(denial.detail().contains("in database 0")).isEqualTo(hasHint);
+    }
+
     @Test
     void aPrefixOfTheShardedDatabaseAlsoCoversChannels() {
         Permissions permissions = new Permissions(List.of(written("write:chat."), written("read:{")));

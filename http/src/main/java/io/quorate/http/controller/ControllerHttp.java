@@ -160,7 +160,7 @@ public final class ControllerHttp {
                 delete("/admin/roles/{name}", ADMIN, active(access.remove(AccessRules::withoutRole))),
                 post("/admin/tokens", ADMIN, active(access::createToken)),
                 delete("/admin/tokens/{name}", ADMIN, active(access.remove(AccessRules::withoutToken))),
-                get("/admin/whoami", AUTHENTICATED, access::whoAmI),
+                get("/admin/whoami", AUTHENTICATED, this::whoAmI),
                 get("/livez", NONE, probes::live),
                 get(
                         "/readyz",
@@ -182,7 +182,7 @@ public final class ControllerHttp {
         return List.of(
                 post("/ui/api/sign-in", NONE, active(login::signIn)),
                 post("/ui/api/sign-out", AUTHENTICATED, active(login::signOut)),
-                get("/ui/api/whoami", AUTHENTICATED, access::whoAmI),
+                get("/ui/api/whoami", AUTHENTICATED, this::whoAmI),
                 get("/ui/api/cluster", MONITOR, active(new ClusterDocument(service)::handle)),
                 get("/ui/api/events", MONITOR, active(cluster::events)),
                 get("/ui/api/overview", MONITOR, active(monitor::overview)),
@@ -234,6 +234,11 @@ public final class ControllerHttp {
     /** Makes a standby forward the request to the active controller. */
     private Consumer<Exchange> active(Consumer<Exchange> handler) {
         return exchange -> proxy.activeOnly(exchange, handler);
+    }
+
+    /** A controller without a vote has neither the roles nor the numbers of the databases. */
+    private void whoAmI(Exchange exchange) {
+        proxy.activeOr(exchange, access::whoAmI, _ -> access.whoAmI(exchange));
     }
 
     /** A standby that cannot reach the active controller reports its own health. */

@@ -5,6 +5,7 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.access.Denial;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
@@ -49,7 +50,11 @@ public record WorkerCalls(WorkerService service, HttpSettings settings, Exchange
                         ? "all databases"
                         : service.numbering().describe(prefix.stored()));
         if (!exchange.permissions().canRead(prefix)) {
-            throw ProblemException.of(settings.access().deny(exchange.caller(), request));
+            Denial denial = settings.access().deny(exchange.caller(), request);
+            throw ProblemException.of(
+                    prefix.spansDatabases()
+                            ? denial
+                            : denial.withHint(prefix.stored(), exchange.permissions(), service.numbering()));
         }
         if (settings.access().auditsAllRequests()) {
             settings.access().audit("asked", exchange.caller(), request, "served");

@@ -136,7 +136,8 @@ public final class CollectionExecutor {
             throw ProblemException.of(settings.access()
                     .deny(
                             exchange.caller(),
-                            (writes ? "write " : "read ") + service.numbering().describe(key)));
+                            (writes ? "write " : "read ") + service.numbering().describe(key))
+                    .withHint(key, exchange.permissions(), service.numbering()));
         }
         send(
                 exchange,

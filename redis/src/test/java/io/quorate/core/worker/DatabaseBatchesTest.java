@@ -8,10 +8,11 @@ import io.quorate.api.WatchRequest;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
-import io.quorate.core.access.Grant;
+import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Security;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.wire.EntryCodecV1;
@@ -132,7 +133,7 @@ class DatabaseBatchesTest extends RedisScenario {
     @Test
     void theLeaderChecksTheGrants() {
         call(1, "MSET a 1 jobs:1 1");
-        grant("write:{redis:1}jobs:");
+        grant("write-db:1:jobs:");
         assertThat(call(1, "KEYS jobs:*")).isEqualTo("[jobs:1]");
         for (String line : List.of("KEYS *", "DBSIZE", "SCAN 0 MATCH j*", "FLUSHDB")) {
             assertThat(call(1, line)).startsWith("NOPERM");
@@ -145,7 +146,9 @@ class DatabaseBatchesTest extends RedisScenario {
     private void grant(String grant) {
         Authorizer roles = new Authorizer();
         roles.update(AccessRules.NONE
-                .withRole("role", List.of(Grant.parse(grant).orElseThrow()))
+                .withRole(
+                        "role",
+                        List.of(GrantSyntax.parse(grant, Numbering.DEFAULT).orElseThrow()))
                 .withUser("ann", new AccessRules.User("", List.of("role")))
                 .with(Security.REQUIRED));
         granted = roles.permissionsOf(Caller.delegated("ann", ""), 0);

@@ -113,9 +113,18 @@ final class LocalWorkerService implements WorkerService {
                     timeoutMillis,
                     access.authenticates() || access.auditsAllRequests() ? audited(request, callback) : callback);
         } else {
-            Denial rejection = access.deny(caller, request.describe(LeaderCommands.ENGINE, numbering()));
+            Denial rejection = deny(request);
             loop.post(_ -> callback.accept(request.rejected(rejection.problem(), rejection.detail())));
         }
+    }
+
+    private Denial deny(ClientRequest request) {
+        Denial denial = access.deny(caller, request.describe(LeaderCommands.ENGINE, numbering()));
+        return switch (request) {
+            case ClientRequest.Read(ReadRequest read) -> denial.withHint(read.key(), access.of(caller), numbering());
+            case ClientRequest.Scan scan -> denial.withHint(scan.request().prefix(), access.of(caller), numbering());
+            default -> denial;
+        };
     }
 
     private Consumer<ClientReply> audited(ClientRequest request, Consumer<ClientReply> callback) {
