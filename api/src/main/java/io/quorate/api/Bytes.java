@@ -160,6 +160,12 @@ public final class Bytes implements Comparable<Bytes> {
         return slice(0, size + 1);
     }
 
+    /** Returns the length of the longest prefix that these bytes share with the others. */
+    public int commonPrefixLength(Bytes other) {
+        int first = Arrays.mismatch(array, start, start + size, other.array, other.start, other.start + other.size);
+        return first < 0 ? size : first;
+    }
+
     /** Whether these bytes start with {@code prefix}. */
     public boolean startsWith(Bytes prefix) {
         return hasAt(0, prefix);
@@ -234,7 +240,8 @@ public final class Bytes implements Comparable<Bytes> {
     public String toString() {
         int shown = Math.min(size, 64);
         String tail = shown < size ? "…(" + size + " bytes)" : "";
-        return asUtf8().filter(text -> size <= 64 && text.chars().noneMatch(Character::isISOControl))
+        return (size <= 64 ? asUtf8() : Optional.<String>empty())
+                .filter(text -> text.chars().noneMatch(Character::isISOControl))
                 .orElseGet(() -> "0x" + HexFormat.of().formatHex(array, start, start + shown) + tail);
     }
 }

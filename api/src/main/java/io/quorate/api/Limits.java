@@ -2,8 +2,11 @@ package io.quorate.api;
 
 /** The size limits that are visible to clients. */
 public final class Limits {
-    /** The maximum key size, in bytes. */
-    public static final int MAX_KEY_BYTES = 4_096;
+    /** The maximum size of the name of a key, and of a pub/sub channel, in bytes. */
+    public static final int MAX_KEY_BYTES = 1 << 20;
+
+    /** The maximum size of a key as nodes store and exchange it, which includes its database, in bytes. */
+    public static final int MAX_STORED_KEY_BYTES = MAX_KEY_BYTES + 32;
 
     /** The maximum size of a value in a batch, listing or watch, in bytes. A longer one is a chunked string. */
     public static final int MAX_VALUE_BYTES = 1 << 20;

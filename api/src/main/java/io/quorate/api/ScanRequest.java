@@ -20,7 +20,7 @@ public record ScanRequest(int partition, Bytes prefix, Bytes from, int limit, in
         if (limit < 1 || limit > MAX_LIMIT || maxBytes < 1 || maxBytes > MAX_BYTES) {
             throw new IllegalArgumentException("scan limits out of range: " + limit + " keys, " + maxBytes + " bytes");
         }
-        if (prefix.length() > Limits.MAX_KEY_BYTES || from.length() > Limits.MAX_KEY_BYTES + 1) {
+        if (prefix.length() > Limits.MAX_STORED_KEY_BYTES || from.length() > Limits.MAX_STORED_KEY_BYTES + 1) {
             throw new IllegalArgumentException("the scan's prefix or start exceeds the maximum key size");
         }
     }

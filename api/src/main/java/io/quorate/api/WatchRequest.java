@@ -25,7 +25,7 @@ public record WatchRequest(
                 && (items == 0 || after.filter(entry -> entry.index() > 0).isPresent());
         boolean withinLimits =
                 maxBytes >= 1 && maxBytes <= MAX_BYTES && waitMillis >= 0 && waitMillis <= MAX_WAIT_MILLIS;
-        if (!validPosition || !withinLimits || prefix.length() > Limits.MAX_KEY_BYTES) {
+        if (!validPosition || !withinLimits || prefix.length() > Limits.MAX_STORED_KEY_BYTES) {
             throw new IllegalArgumentException("invalid watch request: position %s+%d, %d bytes, %d ms"
                     .formatted(after, items, maxBytes, waitMillis));
         }

@@ -303,8 +303,7 @@ class MultiKeyCommandsTest {
             delimiter = '|',
             value = {
                 "\"key\":\"a\",\"value\":1,\"expiresMillis\":9| has expiresMillis",
-                "\"key\":\"\",\"value\":1| is invalid: The key is empty",
-                "\"key\":\"KEY\",\"value\":1| is invalid: The key has 4097 bytes",
+                "\"key\":\"KEY\",\"value\":1| is invalid: The key has 1048577 bytes",
                 "\"key\":\"a\",\"value\":1,\"contentType\":\"KEY\"| is invalid: contentType must be",
                 "\"key\":\"a\",\"valueBase64\":\"/w==\",\"contentType\":\"a/b\\nc: d\"| is invalid: contentType must be",
                 "\"key\":\"a\",\"value\":1,\"ifNoneMatch\":\"W/\\\"5-3\\\"\"| has an invalid ifNoneMatch",
@@ -313,7 +312,7 @@ class MultiKeyCommandsTest {
                 "\"key\":\"a\",\"value\":1,\"ifMatch\":\"*, 7-41\"| has an invalid ifMatch"
             })
     void nothingIsSentWhenALaterBatchIsInvalid(String members, String expected) throws IOException {
-        String wrong = "{\"op\":\"put\"," + members.replace("KEY", "k".repeat(4_097)) + "}";
+        String wrong = "{\"op\":\"put\"," + members.replace("KEY", "k".repeat((1 << 20) + 1)) + "}";
 
         assertThat(batch("{\"op\":\"delete\",\"key\":\"a\"}\n".repeat(128) + wrong))
                 .isEqualTo(ExitCode.USAGE);

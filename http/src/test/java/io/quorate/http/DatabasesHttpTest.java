@@ -346,7 +346,7 @@ class DatabasesHttpTest {
 
     @Test
     void theLongestKeyAndItsCursorTravelInABody() throws IOException {
-        int length = NUMBERING.database(0).maxNameBytes();
+        int length = Limits.MAX_KEY_BYTES;
         String longest = "%2F".repeat(length - 1);
         store(0, "/".repeat(length - 1) + "b");
 

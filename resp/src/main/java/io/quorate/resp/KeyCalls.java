@@ -2,7 +2,9 @@ package io.quorate.resp;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.CommandException;
@@ -24,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a connection's commands on keys into {@link Call}s to the partitions that have those keys. */
@@ -31,6 +34,12 @@ final class KeyCalls {
 
     /** The keys or commands that are assigned to partitions before the event loop does other work. */
     private static final int SLICE_ITEMS = 4_096;
+
+    /** A slice also ends after this time, because hashing one long key takes milliseconds. */
+    private static final long SLICE_NANOS = 10_000_000;
+
+    /** So few arguments need no slices, whatever their size. */
+    private static final int FEW_ARGUMENTS = 8;
 
     /** The total size of the different scripts in one transaction. */
     private static final int MAX_SCRIPT_BYTES = 4 << 20;
@@ -58,7 +67,8 @@ final class KeyCalls {
 
     /** Whether the work for a command may run {@linkplain #inSlices in slices}. */
     static boolean isLarge(Arguments arguments) {
-        return arguments.count() > RedisLimits.SMALL_ARGUMENTS;
+        return arguments.count() > RedisLimits.SMALL_ARGUMENTS
+                || (arguments.count() > FEW_ARGUMENTS && arguments.bytes() > RedisLimits.SMALL_BYTES);
     }
 
     /** Validates a command, and returns the work that sends it. */
@@ -110,11 +120,13 @@ final class KeyCalls {
     Prepared.Work inSlices(int from, int to, Step step, Continuation then) {
         return callback -> gateway.after(1, () -> {
             int end = Math.min(to, from + SLICE_ITEMS);
+            long startNanos = System.nanoTime();
             try {
-                for (int index = from; index < end; index++) {
-                    step.run(index);
+                int next = from;
+                while (next < end && (next == from || System.nanoTime() - startNanos < SLICE_NANOS)) {
+                    step.run(next++);
                 }
-                (end < to ? inSlices(end, to, step, then) : then.work()).start(callback);
+                (next < to ? inSlices(next, to, step, then) : then.work()).start(callback);
                 pipeline.advance();
             } catch (CommandException refused) {
                 callback.accept(refused.reply());
@@ -206,6 +218,9 @@ final class KeyCalls {
             CopyCommands.foreignKey(command.spec(), command.arguments(), client.database())
                     .ifPresent(key -> found.add(partitioning.of(key)));
         }
+        if (found.size() > 1) {
+            requireLevel(commands);
+        }
         if (found.isEmpty()) {
             found.add(
                     channel != null
@@ -217,6 +232,20 @@ final class KeyCalls {
                                     .orElse(0));
         }
         return found;
+    }
+
+    /** Rejects long keys while a node may be unable to decode them in a transaction's messages. */
+    void requireLevel(List<Prepared.Keyed> commands) throws CommandException {
+        Database database = client.database();
+        if (gateway.service().level() < FeatureLevel.V0_7
+                && commands.stream()
+                        .flatMap(command -> Stream.concat(
+                                command.spec().keys(command.arguments()).stream()
+                                        .map(database::storedPrefix),
+                                CopyCommands.foreignKey(command.spec(), command.arguments(), database).stream()))
+                        .anyMatch(LongKeys::isLong)) {
+            throw CommandException.limit("ERR " + Errors.LONG_KEY);
+        }
     }
 
     void addPartitions(Prepared.Keyed command, Set<Integer> found) throws CommandException {

@@ -42,6 +42,7 @@ final class SplitCommand {
     }
 
     final int keys;
+    private final boolean isLarge;
     private final CommandSpec<?> spec;
     private final Arguments arguments;
     private final ClientState client;
@@ -57,6 +58,7 @@ final class SplitCommand {
 
     SplitCommand(CommandSpec<?> spec, Arguments arguments, ClientState client, Pipeline pipeline) {
         this.keys = (arguments.count() + spec.lastKey()) / spec.step();
+        this.isLarge = KeyCalls.isLarge(arguments);
         this.spec = spec;
         this.arguments = arguments;
         this.client = client;
@@ -76,7 +78,7 @@ final class SplitCommand {
         int partition = client.gateway().requirePartitioning().of(key);
         Part part = open.get(partition);
         if (part == null
-                || part.indexes.size() == (KeyCalls.isLarge(arguments) ? PACED_PART_KEYS : Budget.MAX_KEYS - 1)
+                || part.indexes.size() == (isLarge ? PACED_PART_KEYS : Budget.MAX_KEYS - 1)
                 || part.bytes + bytes > Budget.MAX_CHANGED_BYTES) {
             part = new Part(partition);
             part.args.add(arguments.at(0));
@@ -106,7 +108,7 @@ final class SplitCommand {
         Call.Kind kind = spec.mayWrite() ? Call.Kind.WRITE : Call.Kind.READ;
         var mode = new Call.Mode(client.database(), client.caller(), kind, List.of(), false, () -> failure != null);
         Reply[] values = new Reply[keys];
-        for (int left = KeyCalls.isLarge(arguments) ? PACED_PARTS : parts.size(); left > 0; left--) {
+        for (int left = isLarge ? PACED_PARTS : parts.size(); left > 0; left--) {
             sendNext(mode, values, callback);
         }
     }

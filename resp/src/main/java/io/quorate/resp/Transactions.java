@@ -16,6 +16,7 @@ import io.quorate.resp.client.Transaction;
 import io.quorate.resp.client.WatchedKeys;
 import io.quorate.resp.execution.Call;
 import io.quorate.resp.execution.PartitionQueues;
+import io.quorate.resp.execution.RedisLimits;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -80,6 +81,7 @@ final class Transactions {
             return callback -> callback.accept(Reply.OK);
         }
         var command = new Prepared.Keyed(given.spec(), new Arguments(argv), Optional.empty());
+        calls.requireLevel(List.of(command));
         WatchedKeys watched = client.watched();
         calls.partitions(List.of(command), watched.partitions());
         Set<Integer> partitions = calls.partitions(List.of(command), Set.of());
@@ -110,8 +112,13 @@ final class Transactions {
     /** Whether the work of {@link #exec} will run {@linkplain KeyCalls#inSlices in slices}, or decides the database of later commands. */
     boolean runsAlone() {
         return client.transaction()
-                .filter(open -> open.commands().size() > MAX_UNSLICED_COMMANDS || open.selects())
+                .filter(open -> isLarge(open) || open.selects())
                 .isPresent();
+    }
+
+    private static boolean isLarge(Transaction transaction) {
+        return transaction.commands().size() > MAX_UNSLICED_COMMANDS
+                || transaction.memoryBytes() > RedisLimits.SMALL_BYTES;
     }
 
     /** Ends the transaction, and returns the work that executes it. */
@@ -126,7 +133,7 @@ final class Transactions {
             return callback -> callback.accept(Errors.failure(Errors.ABORTED));
         }
         try {
-            Prepared.Work work = exec(transaction.get().commands(), watched);
+            Prepared.Work work = exec(transaction.get(), watched);
             return transaction.get().selects() ? thenSelect(work, selected) : work;
         } catch (CommandException rejected) {
             return callback -> callback.accept(rejected.reply());
@@ -142,7 +149,8 @@ final class Transactions {
         });
     }
 
-    private Prepared.Work exec(List<Prepared> commands, WatchedKeys watched) throws CommandException {
+    private Prepared.Work exec(Transaction transaction, WatchedKeys watched) throws CommandException {
+        List<Prepared> commands = transaction.commands();
         List<Prepared.Keyed> keyed = commands.stream()
                 .filter(Prepared.Keyed.class::isInstance)
                 .map(Prepared.Keyed.class::cast)
@@ -150,7 +158,7 @@ final class Transactions {
         if (keyed.isEmpty() && watched.partitions().isEmpty()) {
             return callback -> callback.accept(combine(commands, List.of()));
         }
-        if (commands.size() <= MAX_UNSLICED_COMMANDS) {
+        if (!isLarge(transaction)) {
             return send(commands, keyed, watched, calls.partitions(keyed, watched.partitions()));
         }
         Set<Integer> found = new LinkedHashSet<>(watched.partitions());

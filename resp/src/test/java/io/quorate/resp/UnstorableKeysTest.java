@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Glob;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.redis.command.CommandFamily;
@@ -62,7 +66,9 @@ class UnstorableKeysTest {
         for (String line : lines) {
             reply = connection.call(line.replace("?", "'" + key + "'"));
         }
-        return new Result(reply.replaceAll("'[^']*'|script: [0-9a-f]+", ""), Set.copyOf(cluster.records.keySet()));
+        return new Result(
+                reply.replaceAll("'[^']*'|script: [0-9a-f]+|[0-9]{13}-[0-9]+", ""),
+                Set.copyOf(cluster.records.keySet()));
     }
 
     private static boolean isValid(int database, CommandSpec<?> spec, String line) {
@@ -179,6 +185,30 @@ class UnstorableKeysTest {
     }
 
     @Test
+    void noTransactionNamesALongKeyToANodeThatCannotDecodeIt() {
+        FakeKeyspace cluster = new FakeKeyspace();
+        cluster.level = FeatureLevel.OLDEST_PEER;
+        FakeConnection connection = new FakeConnection(cluster);
+        String key = "k".repeat(LongKeys.SHORT_BYTES + 1);
+
+        assertThat(Stream.of("WATCH " + key, "MSETNX a 1 b 1 c 1 " + key + " 1", "COPY a " + key.substring(1) + " DB 1")
+                        .map(connection::call))
+                .containsOnly("-ERR " + Errors.LONG_KEY);
+        assertThat(cluster.runs).isEmpty();
+    }
+
+    @Test
+    void aPatternThatTakesTooLongForALongKeyIsAnError() {
+        FakeConnection connection = new FakeConnection(new FakeKeyspace());
+        String pattern = "*" + "k".repeat(1_000) + "1*";
+        connection.call("SET " + "k".repeat(100_000) + "1 v");
+
+        assertThat(Stream.of("KEYS " + pattern, "SCAN 0 COUNT 999 MATCH " + pattern)
+                        .map(connection::call))
+                .containsOnly("-" + Glob.TOO_SLOW);
+    }
+
+    @Test
     void anMsetThatIsSplitWritesNothing() {
         FakeKeyspace cluster = new FakeKeyspace();
         StringBuilder line = new StringBuilder("MSET " + TOO_LONG + " v");
@@ -196,7 +226,7 @@ class UnstorableKeysTest {
         connection.call("MGET a '' b c " + TOO_LONG);
         connection.send("MULTI", "SET a ''", "SET c ''", "SET d ''", "SREM " + TOO_LONG + " ''", "EXEC");
         connection.send("MULTI", "GET a", "GET c", "GET d", "EVAL 'return 1' 1 " + TOO_LONG, "EXEC");
-        connection.send("COPY " + TOO_LONG + " a DB 1", "SELECT 1", "MOVE " + TOO_LONG.substring(1) + " 0");
+        connection.send("COPY " + TOO_LONG + " a DB 1", "SELECT 1", "MOVE " + TOO_LONG + " 0");
 
         assertThat(cluster.runs.stream().filter(run -> run.spansPartitions()))
                 .hasSize(4)

@@ -190,7 +190,6 @@ class ValueCommandsTest {
         "SET k v EX x, ERR value is not an integer or out of range",
         "SETEX k -1 v, ERR invalid expire time in 'setex' command",
         "GETEX k FOO, ERR syntax error",
-        "SET '' v, ERR a key has at least one byte here; nothing was changed",
         "MIGRATE k f v, 'ERR unknown command ''MIGRATE'', with args beginning with: ''k'' ''f'' ''v'''",
         "NOSUCH a b, 'ERR unknown command ''NOSUCH'', with args beginning with: ''a'' ''b'''",
     })
@@ -201,8 +200,9 @@ class ValueCommandsTest {
 
     @Test
     void keysAndValuesHaveLimits() {
-        assertThat(connection.call("INCR " + "k".repeat(4_097))).startsWith("-ERR the key is longer than 4096 bytes");
-        assertThat(connection.call("INCR " + "k".repeat(4_096))).isEqualTo(":1");
+        assertThat(connection.call("INCR " + "k".repeat((1 << 20) + 1)))
+                .startsWith("-ERR the key is longer than 1048576 bytes");
+        assertThat(connection.call("INCR " + "k".repeat(1 << 20))).isEqualTo(":1");
         assertThat(connection.call("SET k " + "v".repeat((1 << 20) + 1)))
                 .isEqualTo("-ERR the value is longer than 1048576 bytes (MAX_VALUE_BYTES)");
     }

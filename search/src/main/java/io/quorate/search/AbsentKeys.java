@@ -2,6 +2,7 @@ package io.quorate.search;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.LongKeys;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -43,7 +45,7 @@ final class AbsentKeys {
     /** Notes a failed attempt; returns false if there is no room for the key. */
     boolean defer(Bytes key, long version, String reason) {
         Deferred earlier = deferred.get(key);
-        if (earlier == null && deferred.size() == MAX_DEFERRED) {
+        if (earlier == null && isOverLimit(deferred.keySet(), key, MAX_DEFERRED - 1)) {
             return false;
         }
         forgetExpiry(key);
@@ -66,11 +68,19 @@ final class AbsentKeys {
         if (expiresMillis != Record.NEVER) {
             byTime.add(expiring.computeIfAbsent(key, _ -> new Expiry(expiresMillis, key)));
         }
-        if (byTime.size() > MAX_EXPIRING) {
+        while (expiresMillis != Record.NEVER && isOverLimit(expiring.keySet(), key, MAX_EXPIRING)) {
             Expiry last = byTime.removeLast();
             expiring.remove(last.key);
             overflowMillis = Math.min(overflowMillis, last.millis);
         }
+    }
+
+    /** Only a long key makes it worth adding up the weights. */
+    private static boolean isOverLimit(Set<Bytes> keys, Bytes added, int limit) {
+        return (LongKeys.isLong(added)
+                        ? keys.stream().mapToInt(LongKeys::weight).sum()
+                        : keys.size())
+                > limit;
     }
 
     private void forgetExpiry(Bytes key) {

@@ -34,6 +34,7 @@ import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.IOUtils;
 import org.jspecify.annotations.Nullable;
@@ -355,6 +356,9 @@ final class DerivedIndex {
                     equalize(database.name(storedKey), isBlind);
                 }
             }
+            if (repairFrom.isPresent() && repairedKeys == 0) {
+                indexed().visit(new TermQuery(Layout.LONG_KEY), key -> equalize(key, false));
+            }
             // An index that is new or small is complete after its first update, even on a slow machine.
             while (repairFrom.isPresent()
                     && (repairedKeys == 0 || (!lacksSpace(changes) && System.nanoTime() < deadlineNanos))) {
@@ -402,7 +406,7 @@ final class DerivedIndex {
 
         /** A key that the reader lacks must be equalized only once, or it would be added twice. */
         private void equalize(Bytes key, boolean isBlind) throws IOException {
-            Term term = new Term(Layout.KEY, new BytesRef(key.toArray()));
+            Term term = new Term(Layout.KEY, new BytesRef(Layout.termOf(key).toArray()));
             Optional<IndexedKeys.State> known =
                     isBlind ? Optional.of(OUTDATED) : indexed().find(term.bytes());
             Optional<Record> record = find(snapshot, key);

@@ -98,13 +98,13 @@ final class IndexOverlay {
 
     private void replace(Bytes storedKey) throws IOException, CommandException {
         Bytes key = index.database.name(storedKey);
-        Term term = new Term(Layout.KEY, new BytesRef(key.toArray()));
+        Term term = new Term(Layout.KEY, new BytesRef(Layout.termOf(key).toArray()));
         for (LeafReader segment : segments) {
             hide(segment, term);
         }
         writer.deleteDocuments(term);
         Optional<StoredContent> stored = index.load(snapshot, key);
-        hold(stored.map(found -> DOCUMENT_BYTES + CONTENT_FACTOR * found.bytes())
+        hold(stored.map(found -> DOCUMENT_BYTES + CONTENT_FACTOR * (key.length() + found.bytes()))
                 .orElse(0L));
         if (stored.isPresent() && index.layout.extract(key, stored.get().content()) instanceof Indexed.Fields fields) {
             writer.addDocument(fields.fields());

@@ -2,6 +2,7 @@ package io.quorate.search;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.LongKeys;
 import io.quorate.search.index.Layout;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.IndexSearcher;
+import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreMode;
 import org.apache.lucene.search.Scorer;
 import org.apache.lucene.search.Weight;
@@ -89,14 +91,16 @@ final class IndexedKeys {
         return values.advanceExact(document) ? values.longValue() : Record.NEVER;
     }
 
-    /** Lists up to that many keys with a prefix, in ascending order. Some may have been deleted. */
+    /** Lists up to that many keys with a prefix, in ascending order, except long ones. Some may have been deleted. */
     List<Bytes> list(Bytes prefix, Bytes from, int limit) throws IOException {
         List<Bytes> found = new ArrayList<>();
         Terms all = MultiTerms.getTerms(reader, Layout.KEY);
         TermsEnum terms = all == null ? TermsEnum.EMPTY : all.iterator();
         BytesRef term = terms.seekCeil(new BytesRef(from.toArray())) == TermsEnum.SeekStatus.END ? null : terms.term();
         for (; term != null && found.size() < limit && bytes(term).startsWith(prefix); term = terms.next()) {
-            found.add(bytes(term));
+            if (term.length <= LongKeys.SHORT_BYTES) {
+                found.add(bytes(term));
+            }
         }
         return found;
     }
@@ -111,10 +115,13 @@ final class IndexedKeys {
 
     /** Visits the keys that must be compared again at that time. */
     void visitExpired(long timeMillis, Visitor visitor) throws IOException {
-        Weight expired = LongPoint.newRangeQuery(EXPIRES, Long.MIN_VALUE, timeMillis)
-                .createWeight(new IndexSearcher(reader), ScoreMode.COMPLETE_NO_SCORES, 1);
+        visit(LongPoint.newRangeQuery(EXPIRES, Long.MIN_VALUE, timeMillis), visitor);
+    }
+
+    void visit(Query query, Visitor visitor) throws IOException {
+        Weight weight = query.createWeight(new IndexSearcher(reader), ScoreMode.COMPLETE_NO_SCORES, 1);
         for (LeafReaderContext leaf : leaves) {
-            Scorer scorer = expired.scorer(leaf);
+            Scorer scorer = weight.scorer(leaf);
             DocIdSetIterator documents = scorer == null ? DocIdSetIterator.empty() : scorer.iterator();
             BinaryDocValues names = DocValues.getBinary(leaf.reader(), Layout.KEY);
             while (documents.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {

@@ -1,8 +1,10 @@
 package io.quorate.search;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -284,6 +286,25 @@ class LuceneSearchTest {
     }
 
     @Test
+    void keysBeyondLucenesLimitAreFoundAndRepaired() {
+        String common = "a:" + "k".repeat(40_000);
+        define("$.color AS color TAG");
+        for (String last : List.of("1", "2", "3")) {
+            put(Bytes.utf8(common + last), Value.document("{\"color\":\"red\"}"), Record.NEVER);
+        }
+        assertThat(query(build(), snapshot(), "FT.SEARCH index * NOCONTENT INKEYS 1 " + common + 2))
+                .contains(Reply.array(Reply.ONE, Reply.bulk(common + 2)));
+
+        put(Bytes.utf8(common + 1), null, Record.NEVER);
+        build().close();
+        put(Bytes.utf8(common + 2), null, Record.NEVER);
+        isIncomplete = true;
+
+        assertThat(query(build(), snapshot(), "FT.SEARCH index @color:{red} NOCONTENT"))
+                .contains(Reply.array(Reply.ONE, Reply.bulk(common + 3)));
+    }
+
+    @Test
     void aRenewedTtlAddsNoDocument() {
         define("$.color AS color TAG");
         build().close();
@@ -470,7 +491,11 @@ class LuceneSearchTest {
         defineHashes("SCHEMA t TAG");
         settle(this::snapshot).close();
         putHash(Bytes.utf8("user:7"), Map.of("t", "x"), Record.NEVER);
-        putHash(Bytes.utf8("user:7.quorate-upload." + "0".repeat(32)), Map.of("t", "x"), nowMillis + 1);
+        Bytes stored = new Database(DATABASE).stored(Bytes.utf8("user:7"));
+        putStored(
+                InternalRecord.upload(stored, 1, 1, new Partitioning(1)),
+                requireNonNull(records.get(stored)).value(),
+                nowMillis + 1);
         putHash(InternalRecord.ofMigration(0).getFirst(), Map.of("t", "x"), Record.NEVER);
         assertThat(keys(settle(this::snapshot), "*")).isEqualTo("[1, user:7]");
     }

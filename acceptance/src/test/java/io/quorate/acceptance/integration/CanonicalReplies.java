@@ -205,6 +205,8 @@ final class CanonicalReplies {
         return node.withText(node.text()
                 .replaceFirst(" script: (\\w+, )?on ", " script: on ")
                 .replaceFirst("(?s)^ERR member .* does not exist", "ERR member does not exist")
+                // An error quotes only the start of a long argument.
+                .replaceFirst("^(ERR .*?n{100})n+\\w?", "$1")
                 .replace("user_function", "user_script")
                 .replace(" Please use EVAL.", "")
                 .replace(" Redis command", " command")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.harness.RedisConnection;
+import io.quorate.api.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,7 +48,6 @@ class RedisDifferentialIT {
     /** The known differences, each with commands whose last replies differ. The random steps avoid them. */
     private static final String DIFFERENCES = """
             DUMP writes the oldest version             | SET a x; DUMP a
-            a key cannot be empty                      | SET '' x
             INCRBYFLOAT is decimal                     | SET a 1000.1; INCRBYFLOAT a 0.1
             INCRBYFLOAT takes no hexadecimal number    | INCRBYFLOAT a 0x10
             SAT stores a very low number as the lowest | BITFIELD a OVERFLOW SAT SET i8 0 -9223372036854775808 GET i8 0
@@ -180,6 +181,85 @@ class RedisDifferentialIT {
             }
             subscriber.compare("PUNSUBSCRIBE; SUNSUBSCRIBE; UNSUBSCRIBE {t}news; UNSUBSCRIBE");
             awaitOnEveryWorker(counts);
+        }
+    }
+
+    /** Each step runs in one of three databases. Two keys differ only in their last byte, and a key and a channel are empty. */
+    @Test
+    void longAndEmptyNamesInSeveralDatabasesBehaveAsInRedis() throws IOException {
+        String common = "{t}" + "n".repeat(5_000);
+        Random random = new Random(SEED);
+        List<RandomRedisSteps> strings = IntStream.range(0, 3)
+                .mapToObj(database -> new RandomRedisSteps(SEED + database, database))
+                .toList();
+        List<RandomCollectionSteps> collections = Stream.of(
+                        CollectionCommands.HASH, CollectionCommands.LIST, CollectionCommands.ZSET)
+                .map(type -> new RandomCollectionSteps(SEED, type))
+                .toList();
+        try (Both client = Both.open(1, 0, 2);
+                Both subscriber = Both.open(4, 0, 3)) {
+            client.compare("FLUSHALL; CONFIG SET notify-keyspace-events KEAn");
+            subscriber.compare("SUBSCRIBE ''; SUBSCRIBE {t}end; SSUBSCRIBE " + common + "; PSUBSCRIBE __key*");
+            awaitOnEveryWorker("PUBSUB NUMSUB ''; PUBSUB SHARDNUMSUB " + common + "; PUBSUB NUMPAT");
+            for (int step = 0; step < STEPS; step++) {
+                int database = random.nextInt(3);
+                // A script in the sharded database needs the hash tag.
+                Map<String, String> names = Map.of(
+                        "{t}a",
+                        common + "a",
+                        "{t}b",
+                        common + "b",
+                        "{t}c",
+                        database == 0 ? common : "",
+                        "{t}news",
+                        "",
+                        "{t}other",
+                        common);
+                List<List<String>> commands = step % 3 == 0
+                        ? collections.get(database).next()
+                        : strings.get(database).next();
+                client.compare("SELECT " + database);
+                client.compareWithMessages("seed " + SEED + ", step " + step, renamed(commands, names), subscriber);
+            }
+            subscriber.compare("PUNSUBSCRIBE; SUNSUBSCRIBE; UNSUBSCRIBE ''; UNSUBSCRIBE");
+        }
+    }
+
+    /** Replaces whole arguments, and the literals of the scripts that are not called by their digests. */
+    private static List<List<String>> renamed(List<List<String>> commands, Map<String, String> names) {
+        boolean hasDigest = commands.getFirst().getFirst().equals("SCRIPT");
+        Pattern literal = Pattern.compile("(?<=')\\{t}[a-z]+(?=')");
+        return commands.stream()
+                // In Valkey, the encoding of a string depends on the length of its key.
+                .filter(command -> !command.contains("ENCODING") || !command.contains("{t}a"))
+                .map(command -> command.stream()
+                        .map(word -> names.getOrDefault(
+                                word,
+                                hasDigest
+                                        ? word
+                                        : literal.matcher(word)
+                                                .replaceAll(name -> names.getOrDefault(name.group(), name.group()))))
+                        .toList())
+                .toList();
+    }
+
+    @ParameterizedTest(name = "database {0}")
+    @ValueSource(ints = {0, 1})
+    void theLongestKeyAndTheEmptyOneBehaveAsInRedis(int database) throws IOException {
+        String key = "k".repeat(Limits.MAX_KEY_BYTES);
+        try (Both client = Both.open(2, database, 2);
+                Both subscriber = Both.open(4, 0, 2)) {
+            client.compare("FLUSHALL; CONFIG SET notify-keyspace-events KEA");
+            subscriber.compare("SUBSCRIBE {t}end; SUBSCRIBE %s; PSUBSCRIBE __key*".formatted(key));
+            client.compareWithMessages(
+                    "the longest key",
+                    parse(
+                            ("SET '' v; KEYS *; DEL ''; RPUSH %s a b; KEYS *k; KEYS %<s; BLPOP %<s 0; PEXPIREAT %<s 4000000000000;"
+                                            + " WATCH %<s; MULTI; LLEN %<s; EXEC; RANDOMKEY; DBSIZE; DEL %<s")
+                                    .formatted(key)),
+                    subscriber);
+            awaitOnEveryWorker("PUBSUB NUMSUB " + key);
+            client.compareWithMessages("the longest channel", parse("PUBLISH " + key + " message"), subscriber);
         }
     }
 
@@ -488,7 +568,10 @@ class RedisDifferentialIT {
     }
 
     private static String escaped(String text) {
-        return text.replace("\r", "\\r").replace("\n", "\\n").replace("\0", "\\0");
+        return text.replaceAll("n{200,}", "n…")
+                .replace("\r", "\\r")
+                .replace("\n", "\\n")
+                .replace("\0", "\\0");
     }
 
     private static List<String> messages(RedisConnection subscriber) throws IOException {

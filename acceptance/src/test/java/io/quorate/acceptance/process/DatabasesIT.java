@@ -25,7 +25,6 @@ import io.quorate.client.WatchOptions;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
 import io.quorate.client.lock.Lease;
-import io.quorate.core.key.Database;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -147,7 +146,7 @@ class DatabasesIT {
 
     @Test
     void theEmptyKeyTheLongestAndTheNamesOfInternalRecordsAreOrdinary() {
-        String longest = "\u0001".repeat(Database.ALL.getLast().maxNameBytes() - 1);
+        String longest = "\u0001".repeat(Limits.MAX_KEY_BYTES - 1);
         List<String> names = List.of("", longest + "a", longest + "b", ".quorate-functions", ".quorate-search-indexes");
         List<Element> list = List.of(Element.of(Element.Kind.VALUE, Bytes.utf8("x")));
         for (int number : new int[] {0, 16}) {

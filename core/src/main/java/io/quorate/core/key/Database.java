@@ -94,12 +94,7 @@ public record Database(int code) implements Comparable<Database> {
 
     /** Whether a client can create a key with this name. Any other reads as missing, and belongs to no partition. */
     public boolean canHold(Bytes name) {
-        return name.length() <= maxNameBytes() && !isForeign(name);
-    }
-
-    /** The length of the longest name. */
-    public int maxNameBytes() {
-        return Limits.MAX_KEY_BYTES - prefix().length();
+        return name.length() <= Limits.MAX_KEY_BYTES && !isForeign(name);
     }
 
     /** Returns the stored key of a name that is not {@linkplain #isForeign foreign}. */

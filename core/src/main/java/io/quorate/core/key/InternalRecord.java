@@ -1,7 +1,6 @@
 package io.quorate.core.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Limits;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Value;
 import java.util.HexFormat;
@@ -129,7 +128,7 @@ public enum InternalRecord {
      */
     public static Bytes upload(Bytes storedKey, long id, int parts, Partitioning partitioning) {
         int partition = partitioning.of(storedKey);
-        Bytes start = storedKey.slice(0, Math.min(storedKey.length(), Limits.MAX_KEY_BYTES - UPLOAD_SUFFIX_BYTES));
+        Bytes start = storedKey.slice(0, Math.min(storedKey.length(), LongKeys.SHORT_BYTES - UPLOAD_SUFFIX_BYTES));
         HexFormat hex = HexFormat.of();
         // The expected number of tries is the number of partitions.
         for (int salt = 0; ; salt++) {

@@ -27,7 +27,7 @@ public sealed interface Change {
     /**
      * Sets a key. An entry changes a key at most once.
      *
-     * @param key 1 to {@link io.quorate.api.Limits#MAX_KEY_BYTES} bytes
+     * @param key 1 to {@link io.quorate.api.Limits#MAX_STORED_KEY_BYTES} bytes
      * @param record its revision is the entry's (term, index) or that of a transaction's intent
      */
     record Put(Bytes key, Record record) implements Change {}

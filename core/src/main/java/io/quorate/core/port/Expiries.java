@@ -3,8 +3,10 @@ package io.quorate.core.port;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.core.log.Space;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,19 +21,35 @@ public record Expiries(List<Due> due, long nextMillis) {
     /**
      * Computes the result by scanning all of a store's records.
      *
-     * @param limit the maximum number of expired records, at least 1
+     * @param limit the {@link #weight} at which the result ends, at least 1
      */
     public static Expiries among(Stream<Due> records, long fromMillis, long logTimeMillis, int limit) {
         List<Due> expiring = records.filter(
                         each -> each.expiresMillis() >= fromMillis && each.expiresMillis() != Record.NEVER)
                 .sorted()
                 .toList();
-        List<Due> due = expiring.stream()
-                .filter(each -> each.expiresMillis() <= logTimeMillis)
-                .limit(limit)
-                .toList();
-        boolean all = due.size() == expiring.size();
-        return new Expiries(due, all ? Record.NEVER : expiring.get(due.size()).expiresMillis());
+        return first(expiring, fromMillis, logTimeMillis, limit);
+    }
+
+    /** Like {@link #among}, for records in expiry order. */
+    public static Expiries first(Iterable<Due> sorted, long fromMillis, long logTimeMillis, int limit) {
+        List<Due> found = new ArrayList<>();
+        int weight = 0;
+        for (Due due : sorted) {
+            if (due.expiresMillis() > logTimeMillis || weight >= limit) {
+                return new Expiries(found, due.expiresMillis());
+            }
+            if (due.expiresMillis() >= fromMillis) {
+                found.add(due);
+                weight += LongKeys.weight(due.key());
+            }
+        }
+        return new Expiries(found, Record.NEVER);
+    }
+
+    /** The number of expired records, of which one with a long key counts as {@linkplain LongKeys#weight several}. */
+    public int weight() {
+        return due.stream().mapToInt(each -> LongKeys.weight(each.key())).sum();
     }
 
     /**

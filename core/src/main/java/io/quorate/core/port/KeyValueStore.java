@@ -114,7 +114,7 @@ public interface KeyValueStore extends AutoCloseable {
      * order and without scanning the others. The result may be incomplete.
      *
      * @param fromMillis records that expire earlier are ignored
-     * @param limit the maximum number of records, at least 1
+     * @param limit the {@linkplain Expiries#weight weight} at which the result ends, at least 1
      */
     Expiries expired(int partition, long fromMillis, long logTimeMillis, int limit);
 

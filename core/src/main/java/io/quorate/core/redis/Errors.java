@@ -7,6 +7,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
 import io.quorate.core.access.Denial;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.key.Numbering;
 import java.util.Locale;
 
@@ -26,6 +27,8 @@ public final class Errors {
             "CROSSSLOT Keys in request don't hash to the same slot: give them a tag in braces, as {user7}:name, or use a database that is not sharded, as in redis://host:7001/1"
                     + PROFILE_ADVICE;
     public static final String NEW_NAME = "a key with this name cannot be created until every node runs release 0.7.0";
+    public static final String LONG_KEY = "a key of more than " + LongKeys.SHORT_BYTES
+            + " bytes, with its database, cannot be used until every node runs release 0.7.0";
     public static final String ABORTED = "EXECABORT Transaction discarded because of previous errors.";
     static final String DEADLINE = "TRYAGAIN the read was not answered in time";
 
@@ -61,7 +64,7 @@ public final class Errors {
         return "ERR "
                 + numbering
                         .misspelling(database, name, "SELECT %d")
-                        .orElseGet(() -> "the key is longer than " + database.maxNameBytes() + " bytes");
+                        .orElseGet(() -> "the key is longer than " + Limits.MAX_KEY_BYTES + " bytes");
     }
 
     public static CommandException wrongType() {

@@ -9,6 +9,7 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.redis.Budget.Usage;
 import io.quorate.core.redis.PartitionView.Page;
 import java.util.ArrayList;
@@ -59,6 +60,9 @@ final class KeyOverlay {
     /** The stored page that was listed last. A script may ask for it in a loop, as with RANDOMKEY. */
     private @Nullable Listed listed;
 
+    /** The {@linkplain LongKeys#weight weight} of the used keys. */
+    private int weight;
+
     private int listedPages;
     private int listedKeys;
 
@@ -76,6 +80,7 @@ final class KeyOverlay {
         partition = newPartition;
         budget = newBudget;
         all.clear();
+        weight = 0;
         lastKey = null;
         last = first;
         byKey = null;
@@ -147,12 +152,13 @@ final class KeyOverlay {
                 add(used);
             }
         }
-        budget.admit(Usage.KEYS, all.size());
+        budget.admit(Usage.KEYS, weight);
         return used;
     }
 
     private void add(UsedKey used) {
         all.add(used);
+        weight += LongKeys.weight(used.storedKey);
         if (byKey != null) {
             byKey.put(used.storedKey, used);
         }
@@ -194,7 +200,9 @@ final class KeyOverlay {
 
     /** See {@link PartitionView#page}. Returns a last page once the budget is exceeded. */
     Page page(Bytes prefix, Bytes start, int limit) {
-        if (!budget.charge(0) || prefix.length() > Limits.MAX_KEY_BYTES || start.length() > Limits.MAX_KEY_BYTES + 1) {
+        if (!budget.charge(0)
+                || prefix.length() > Limits.MAX_STORED_KEY_BYTES
+                || start.length() > Limits.MAX_STORED_KEY_BYTES + 1) {
             return Page.EMPTY;
         }
         if (listed == null
@@ -222,7 +230,7 @@ final class KeyOverlay {
             UsedKey used = find(key);
             return used != null && used.isChanged && used.value == null;
         });
-        listedKeys += keys.size();
+        listedKeys += keys.stream().mapToInt(LongKeys::weight).sum();
         budget.countTouched((long) keys.size() * Budget.CHANGE_BYTES);
         budget.admit(Usage.LISTED_KEYS, listedKeys);
         return new Page(List.copyOf(keys), stored.next());

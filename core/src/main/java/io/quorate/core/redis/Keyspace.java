@@ -12,6 +12,7 @@ import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.collection.TreeBuilder;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
@@ -143,8 +144,9 @@ public final class Keyspace {
         return takesStoredKeys ? key : context.database().stored(key);
     }
 
+    /** A stopped command may go on to its last argument, and must not copy and hash each long one. */
     private boolean canExist(Bytes key) {
-        return takesStoredKeys || context.database().canHold(key);
+        return (takesStoredKeys || context.database().canHold(key)) && !(LongKeys.isLong(key) && budget.isExceeded());
     }
 
     public Budget budget() {
@@ -356,8 +358,8 @@ public final class Keyspace {
 
     /** Stores the marker that release 0.6.0 needs in a database. Returns false for a key that it would not find. */
     private boolean prepareForRelease06(Bytes storedKey) {
-        if (Database.isEscaped(storedKey)) {
-            budget.stop("ERR " + Errors.NEW_NAME);
+        if (Database.isEscaped(storedKey) || LongKeys.isLong(storedKey)) {
+            budget.stop("ERR " + (LongKeys.isLong(storedKey) ? Errors.LONG_KEY : Errors.NEW_NAME));
             return false;
         }
         Database database = Database.of(storedKey);

@@ -7,14 +7,19 @@ import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
+import io.quorate.core.key.LongKeys;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -291,7 +296,22 @@ public final class MergedScan implements PartitionScans {
     /** Returns the lower bound of the next page, or empty if this page is the last. */
     public Optional<Bytes> next() {
         boolean last = failure.isEmpty() && unknown == 0 && heads.isEmpty();
-        return last || records.isEmpty() ? Optional.empty() : Optional.of(floor);
+        return last || records.isEmpty()
+                ? Optional.empty()
+                : Optional.of(LongKeys.isLong(floor) ? shortFloor() : floor);
+    }
+
+    /** Returns the shortest position between the floor and the keys that remain, so that a cursor fits into a URL if it can. */
+    private Bytes shortFloor() {
+        return Arrays.stream(cursors)
+                .filter(Objects::nonNull)
+                .flatMap(cursor -> cursor.buffered.isEmpty()
+                        ? cursor.next.stream()
+                        : Stream.of(cursor.buffered.getFirst().key()))
+                .min(Comparator.naturalOrder())
+                .filter(first -> first.compareTo(floor) > 0)
+                .map(first -> first.slice(0, first.commonPrefixLength(floor) + 1))
+                .orElse(floor);
     }
 
     public Optional<ScanOutcome.NotServed> failure() {

@@ -1,10 +1,10 @@
 package io.quorate.core.wire;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
@@ -250,14 +250,14 @@ public final class EntryCodecV1 {
             writer.u8(CLEAR);
         } else {
             writer.u8(CLEAR_RANGES);
-            writer.list(keys.bounds(), MAX_BOUNDS, (out, bound) -> out.bytes(bound, Limits.MAX_KEY_BYTES));
+            writer.list(keys.bounds(), MAX_BOUNDS, (out, bound) -> out.bytes(bound, LongKeys.SHORT_BYTES));
         }
     }
 
     private static KeyRanges readRanges(ByteReader reader) {
         List<Bytes> bounds = new ArrayList<>();
         for (int left = reader.count(MAX_BOUNDS, 1); left > 0; left--) {
-            Bytes bound = reader.bytes(Limits.MAX_KEY_BYTES);
+            Bytes bound = reader.bytes(LongKeys.SHORT_BYTES);
             if (!bounds.isEmpty() && bounds.getLast().compareTo(bound) >= 0) {
                 throw reader.malformed("the bounds of key ranges do not ascend");
             }

@@ -17,11 +17,11 @@ final class KeyCodecV1 {
         if (key.isEmpty()) {
             throw new IllegalArgumentException("empty key");
         }
-        writer.bytes(key, Limits.MAX_KEY_BYTES);
+        writer.bytes(key, Limits.MAX_STORED_KEY_BYTES);
     }
 
     static Bytes read(ByteReader reader) {
-        Bytes key = reader.bytes(Limits.MAX_KEY_BYTES);
+        Bytes key = reader.bytes(Limits.MAX_STORED_KEY_BYTES);
         if (key.isEmpty()) {
             throw reader.malformed("empty key");
         }

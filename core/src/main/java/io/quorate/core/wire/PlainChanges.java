@@ -72,7 +72,7 @@ public final class PlainChanges {
                 return false;
             }
         }
-        int keyBytes = reader.skipBytes(Limits.MAX_KEY_BYTES);
+        int keyBytes = reader.skipBytes(Limits.MAX_STORED_KEY_BYTES);
         keyEnd = reader.position();
         keyStart = keyEnd - keyBytes;
         valueBytes = 0;

@@ -27,7 +27,7 @@ import java.util.List;
 
 /** The layouts of scans, key counts and their outcomes. */
 final class ScanCodecV1 {
-    private static final Codec<Bytes> FROM = bytes(Limits.MAX_KEY_BYTES + 1);
+    private static final Codec<Bytes> FROM = bytes(Limits.MAX_STORED_KEY_BYTES + 1);
     private static final Codec<ScanDetail> DETAIL =
             enumeration("scan detail", 1, List.of(ScanDetail.COUNT, ScanDetail.KEYS, ScanDetail.VALUES));
     private static final Codec<ReadOutcome.Served> SERVED =
@@ -59,7 +59,7 @@ final class ScanCodecV1 {
     static Codec<ScanRequest> request(int partition) {
         return record(f -> new ScanRequest(
                 partition,
-                f.field(bytes(Limits.MAX_KEY_BYTES), ScanRequest::prefix),
+                f.field(bytes(Limits.MAX_STORED_KEY_BYTES), ScanRequest::prefix),
                 f.field(FROM, ScanRequest::from),
                 f.field(INT, ScanRequest::limit),
                 f.field(INT, ScanRequest::maxBytes),

@@ -113,7 +113,7 @@ public final class TransactionCodecV1 {
                             f.field(ID, ReadPages::id),
                             f.field(REVISION, ReadPages::intent),
                             f.field(KEYS, ReadPages::pages))),
-            variant(7, Pause.class, f -> new Pause(f.field(bytes(Limits.MAX_KEY_BYTES), Pause::prefix))),
+            variant(7, Pause.class, f -> new Pause(f.field(bytes(Limits.MAX_STORED_KEY_BYTES), Pause::prefix))),
             variant(8, Resume.class, f -> new Resume(f.field(PAUSED, Resume::pause))));
 
     private static final Codec<ClockOffset> OFFSET = ZIGZAG.as(ClockOffset::millis, ClockOffset::new);

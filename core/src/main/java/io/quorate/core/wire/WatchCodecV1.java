@@ -66,7 +66,7 @@ final class WatchCodecV1 {
     static Codec<WatchRequest> request(int partition) {
         return record(f -> new WatchRequest(
                 partition,
-                f.field(bytes(Limits.MAX_KEY_BYTES), WatchRequest::prefix),
+                f.field(bytes(Limits.MAX_STORED_KEY_BYTES), WatchRequest::prefix),
                 f.field(optional(REVISION), WatchRequest::after),
                 f.field(INT, WatchRequest::items),
                 f.field(INT, WatchRequest::maxBytes),

@@ -61,4 +61,25 @@ class GlobTest {
         assertThat(new Glob(Bytes.utf8("user:[0-9]*")).prefix()).isEqualTo(Bytes.utf8("user:"));
         assertThat(new Glob(Bytes.utf8("user")).prefix()).isEqualTo(Bytes.utf8("user"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"'', ''", "'', *", "*, ''", "k*k*, ''"})
+    void aLongPatternThatIsAnchoredMatchesALongKey(String before, String after) {
+        Glob glob = new Glob(Bytes.utf8(before + "k".repeat(before.isEmpty() ? 1_000_000 : 500_000) + "?" + after));
+
+        assertThat(glob.matches(Bytes.utf8("k".repeat(1_000_000) + "1"))).isTrue();
+        assertThat(glob.matches(Bytes.utf8("k".repeat(999_998) + "11"))).isFalse();
+        assertThat(glob.hasGivenUp()).isFalse();
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void onlyTheMatchOfALongKeyGivesUp() {
+        Glob glob = new Glob(Bytes.utf8("*" + "k".repeat(2_048) + "1*"));
+
+        assertThat(glob.matches(Bytes.utf8("k".repeat(1_000_000) + "1"))).isFalse();
+        assertThat(glob.hasGivenUp()).isTrue();
+        assertThat(glob.matches(Bytes.utf8("k".repeat(4_095) + "1"))).isTrue();
+        assertThat(glob.hasGivenUp()).isFalse();
+    }
 }

@@ -255,4 +255,23 @@ final class MergedScanTest {
         assertThat(scan.isFinished()).isTrue();
         assertThat(scan.nextRequests()).isEmpty();
     }
+
+    @Test
+    void theCursorAfterALongKeyEndsWhereTheNextKeyDiffers() {
+        Random random = new Random(1);
+        spread(4, 0, random);
+        List<Bytes> keys = IntStream.range(100, 140)
+                .mapToObj(number -> Bytes.utf8(number + "k".repeat(10_000)))
+                .toList();
+        keys.forEach(key -> partitions.get(random.nextInt(4)).add(key));
+        List<Bytes> found = new ArrayList<>();
+        for (Optional<Bytes> from = Optional.of(Bytes.EMPTY); from.isPresent(); ) {
+            assertThat(from.get().length()).isLessThanOrEqualTo(3);
+            MergedScan scan = new MergedScan(new Partitioning(4), Bytes.EMPTY, from.get(), 3, ScanDetail.KEYS);
+            run(scan, random);
+            scan.records().forEach(each -> found.add(each.key()));
+            from = scan.next();
+        }
+        assertThat(found).isEqualTo(keys);
+    }
 }

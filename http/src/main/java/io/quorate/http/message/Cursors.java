@@ -54,7 +54,7 @@ public final class Cursors {
             throw invalid();
         }
         Database database = Database.ALL.get(head == SHARDED ? 0 : Byte.toUnsignedInt(cursor.at(1)));
-        return limited(database.storedPrefix(cursor.slice(head, cursor.length())), Limits.MAX_KEY_BYTES + 1);
+        return limited(database.storedPrefix(cursor.slice(head, cursor.length())), Limits.MAX_STORED_KEY_BYTES + 1);
     }
 
     /** Encodes a {@code /keys} cursor, which is the last key of the page. */
@@ -64,7 +64,8 @@ public final class Cursors {
 
     /** Returns the last key of the previous page; empty for the first page. */
     public static Optional<Bytes> last(Query query, Database database) {
-        return query.text("cursor").map(text -> limited(database.storedPrefix(decode(text)), Limits.MAX_KEY_BYTES));
+        return query.text("cursor")
+                .map(text -> limited(database.storedPrefix(decode(text)), Limits.MAX_STORED_KEY_BYTES));
     }
 
     private static String encode(Bytes cursor) {

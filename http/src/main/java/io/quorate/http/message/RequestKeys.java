@@ -1,6 +1,7 @@
 package io.quorate.http.message;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
@@ -72,7 +73,7 @@ public record RequestKeys(Query query, Supplier<Numbering> numbering) {
     }
 
     public Bytes stored(Database database, Bytes name) {
-        check(database, name, "key", database.maxNameBytes());
+        check(database, name, "key", Limits.MAX_KEY_BYTES);
         return database.stored(name);
     }
 
@@ -80,7 +81,7 @@ public record RequestKeys(Query query, Supplier<Numbering> numbering) {
     public KeyPrefix prefix() {
         Database database = database();
         Bytes name = query.bytes("prefix").orElse(Bytes.EMPTY);
-        check(database, name, "prefix", Math.min(MAX_PREFIX_BYTES, database.maxNameBytes()));
+        check(database, name, "prefix", MAX_PREFIX_BYTES);
         return KeyPrefix.of(database, name);
     }
 

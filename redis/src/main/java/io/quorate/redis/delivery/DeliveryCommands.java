@@ -2,6 +2,7 @@ package io.quorate.redis.delivery;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.PageUnavailable;
@@ -152,9 +153,9 @@ public final class DeliveryCommands {
     }
 
     private static Popped destined(Popped popped) {
-        return popped.returns() < MAX_RETURNS
-                ? popped
-                : popped.into(BytePacker.join(List.of(popped.undo().at(1), UNDELIVERED)));
+        Bytes key = popped.undo().at(1);
+        Bytes start = key.view(0, Math.min(key.length(), Limits.MAX_KEY_BYTES - UNDELIVERED.length()));
+        return popped.returns() < MAX_RETURNS ? popped : popped.into(BytePacker.join(List.of(start, UNDELIVERED)));
     }
 
     /** Returns false if the key cannot take the elements at present, such as when it has another type. */

@@ -1,10 +1,10 @@
 package io.quorate.redis.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Limits;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.collection.BytePacker;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandException;
@@ -32,7 +32,7 @@ public final class ListingCalls {
     /** Unless the worker keeps positions, a cursor is these bytes and the next key, as a decimal number. */
     private static final Bytes CURSOR_PREFIX = Bytes.utf8("position");
 
-    public static final int MAX_CURSOR_DIGITS = 3 * Limits.MAX_KEY_BYTES;
+    public static final int MAX_CURSOR_DIGITS = 3 * LongKeys.SHORT_BYTES;
 
     private static final int RANDOM_SAMPLE_KEYS = 100;
     private static final Bytes ANY = Bytes.utf8("*");
@@ -113,9 +113,11 @@ public final class ListingCalls {
             found.removeIf(
                     key -> keyspace.stored(key.bytes()).filter(options::admits).isEmpty());
         }
-        String nextCursor = environment
-                .scanCursor(database, cursor, next)
-                .map(String::valueOf)
+        Optional<Long> kept = environment.scanCursor(database, cursor, next);
+        if (kept.isEmpty() && next.filter(LongKeys::isLong).isPresent()) {
+            throw CommandException.limit("TRYAGAIN the worker has not stored the position of the scan");
+        }
+        String nextCursor = kept.map(String::valueOf)
                 .or(() -> next.map(ListingCalls::cursor))
                 .orElse("0");
         return new Reply.Array(List.of(Reply.bulk(nextCursor), new Reply.Array(List.copyOf(found))));

@@ -36,6 +36,10 @@ public final class Transaction {
         return commands;
     }
 
+    public long memoryBytes() {
+        return memoryBytes;
+    }
+
     public boolean isAborted() {
         return aborted;
     }

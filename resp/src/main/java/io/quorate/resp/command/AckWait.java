@@ -2,10 +2,10 @@ package io.quorate.resp.command;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
-import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.key.LongKeys;
 import io.quorate.resp.client.ClientState;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.WriteTracker;
@@ -164,7 +164,7 @@ final class AckWait {
                 : CANDIDATES_PER_PARTITION * gateway.map().partitions();
         return IntStream.range(0, candidates)
                 .mapToObj(number -> Bytes.utf8(start + number))
-                .filter(key -> key.length() <= Limits.MAX_KEY_BYTES && partitioning.of(key) == partition)
+                .filter(key -> !LongKeys.isLong(key) && partitioning.of(key) == partition)
                 .findFirst();
     }
 }

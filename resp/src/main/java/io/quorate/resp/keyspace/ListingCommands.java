@@ -140,7 +140,8 @@ public final class ListingCommands {
             scans.page(glob, from, outcome -> {
                 switch (outcome) {
                     case ScanOutcome.NotServed failure -> callback.accept(Errors.of(failure));
-                    case ScanOutcome.Page page -> scans.forEachMatch(page.records(), glob, this::add, () -> next(page));
+                    case ScanOutcome.Page page ->
+                        scans.forEachMatch(page.records(), glob, this::add, () -> next(page), callback);
                 }
             });
         }

@@ -129,7 +129,11 @@ public final class ScanCommand {
                 // The keys that were found before the failure are returned.
                 case ScanOutcome.NotServed _ -> reply(Optional.of(position));
                 case ScanOutcome.Page page ->
-                    scans.forEachMatch(page.records(), options.glob(), this::add, () -> advance(position, page));
+                    scans.forEachMatch(
+                            page.records(), options.glob(), this::add, () -> advance(position, page), error -> {
+                                client.listingBytes = 0;
+                                callback.accept(error);
+                            });
             }
         });
     }

@@ -5,6 +5,7 @@ import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.message.PeerQuery;
 import io.quorate.core.redis.Reply;
 import java.nio.ByteBuffer;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
  * wait for another worker. A lost entry only makes its iteration start again.
  */
 public final class SharedCursors {
-    /** How many unused cursors a worker keeps, and how many used ones. */
+    /** How many unused cursors a worker keeps, and how many used ones, by the {@linkplain LongKeys#weight weight} of their keys. */
     public static final int MAX_CURSORS = 8_192;
 
     /** The cursors of a Redis server with fewer keys than this are never mistaken for ours. */
@@ -34,7 +35,7 @@ public final class SharedCursors {
 
     private static final int SPAN = Integer.MAX_VALUE - FIRST;
 
-    /** The newest entries that a returning replica gets. With the longest keys, they take 4 MiB. */
+    /** The weight of the newest entries that a returning replica gets. */
     private static final int MAX_RESENT = 1_024;
 
     private static final int HEAD_BYTES = 2 * Long.BYTES + Integer.BYTES;
@@ -169,10 +170,18 @@ public final class SharedCursors {
 
     private void add(SequencedMap<Long, Entry> entries, long cursor, Entry entry) {
         entries.putLast(cursor, entry);
-        if (entries.size() > MAX_CURSORS) {
+        int weight = weight(entry) == 1
+                ? entries.size()
+                : entries.values().stream().mapToInt(SharedCursors::weight).sum();
+        while (weight > MAX_CURSORS) {
             Map.Entry<Long, Entry> oldest = entries.pollFirstEntry();
+            weight -= weight(oldest.getValue());
             cursors.remove(oldest.getValue(), oldest.getKey());
         }
+    }
+
+    private static int weight(Entry entry) {
+        return LongKeys.weight(entry.position().from());
     }
 
     private List<String> replicas(Entry entry) {
@@ -189,9 +198,10 @@ public final class SharedCursors {
 
     /** A restarted worker may lead again before a slow iteration takes its next step. */
     private void resend(String worker) {
+        int[] weight = {0};
         List<Bytes> entries = unused.reversed().entrySet().stream()
                 .filter(each -> replicas(each.getValue()).contains(worker))
-                .limit(MAX_RESENT)
+                .takeWhile(each -> (weight[0] += weight(each.getValue())) <= MAX_RESENT)
                 .map(each -> encoded(each.getKey(), each.getValue()))
                 .toList();
         if (!entries.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.quorate.resp.pubsub;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.redis.Glob;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +28,9 @@ final class PatternIndex {
 
     /** It is odd, so that distinct grams stay distinct. Without it, {@link Long#hashCode} maps many texts to one value. */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
+    /** Up to this many grams, matching all patterns with a long channel is faster than looking up its grams. */
+    private static final int FEW_GRAMS = 16;
 
     private record Gram(long key, int length) {}
 
@@ -72,6 +76,9 @@ final class PatternIndex {
 
     /** Returns disjoint groups that include every matching pattern. They are valid until the index changes. */
     Collection<Set<Topic>> candidates(Bytes channel) {
+        if (skipsLookups(channel)) {
+            return byGram.values();
+        }
         Map<Long, Set<Topic>> found = new LinkedHashMap<>();
         for (int length = 0; length <= MAX_GRAM_BYTES; length++) {
             int last = length == 0 ? 0 : channel.length() - length;
@@ -85,17 +92,21 @@ final class PatternIndex {
     /** Returns how many grams {@link #candidates} looks up, at most. */
     long lookups(Bytes channel) {
         long lookups = 1;
-        for (int length = 1; length <= MAX_GRAM_BYTES; length++) {
+        for (int length = 1; length <= MAX_GRAM_BYTES && !skipsLookups(channel); length++) {
             lookups += byLength[length] > 0 ? channel.length() : 0;
         }
         return lookups;
+    }
+
+    private boolean skipsLookups(Bytes channel) {
+        return LongKeys.isLong(channel) && byGram.size() <= FEW_GRAMS;
     }
 
     private static List<Gram> gramsOf(Topic pattern) {
         List<Gram> grams = new ArrayList<>();
         for (Bytes literal : new Glob(pattern.name()).literals()) {
             int length = Math.min(literal.length(), MAX_GRAM_BYTES);
-            for (int start = 0; start + length <= literal.length(); start++) {
+            for (int start = 0; start + length <= literal.length() && grams.size() < LongKeys.SHORT_BYTES; start++) {
                 grams.add(new Gram(key(literal, start, length), length));
             }
         }

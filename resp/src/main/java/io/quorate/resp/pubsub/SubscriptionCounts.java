@@ -308,11 +308,11 @@ public final class SubscriptionCounts {
         Glob pattern = new Glob(filter.name());
         List<Reply> names = new ArrayList<>();
         for (Topic topic : local.of(filter.kind()).keySet()) {
-            if (pattern.steps() > MAX_STEPS) {
-                return Errors.failure("ERR the pattern takes too long to match; use a shorter one");
-            }
             if (topic.kind() == filter.kind() && pattern.matches(topic.name())) {
                 names.add(new Reply.Bulk(topic.name()));
+            }
+            if (pattern.steps() > MAX_STEPS || pattern.hasGivenUp()) {
+                return Errors.failure(Glob.TOO_SLOW);
             }
         }
         return names.size() > MAX_LISTED

@@ -324,8 +324,14 @@ public final class Subscriptions {
                 return Stream.of(toChannel);
             }
             Stream<Runnable> toPatterns = patterns.stream().map(pattern -> () -> {
-                if (new Glob(pattern.name()).matches(channel)) {
+                Glob glob = new Glob(pattern.name());
+                if (glob.matches(channel)) {
                     push(pattern, publication, audience);
+                } else if (glob.hasGivenUp() && byTopic.containsKey(pattern)) {
+                    LOG.warn(
+                            "Disconnecting the subscribers of a pattern that takes too long to match a channel of {} bytes.",
+                            channel.length());
+                    List.copyOf(byTopic.get(pattern)).forEach(subscriber -> disconnect(subscriber, Reason.GAP));
                 }
             });
             return Stream.concat(Stream.of(toChannel), toPatterns);

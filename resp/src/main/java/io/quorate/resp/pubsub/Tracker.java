@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandFamily;
@@ -48,7 +49,7 @@ public final class Tracker {
     /** The memory of a prefix, without its bytes. */
     public static final int PREFIX_OVERHEAD_BYTES = 80;
 
-    /** More keys in {@link #sorted} are invalidated at once. */
+    /** Beyond this {@linkplain LongKeys#weight weight}, the keys in {@link #sorted} are invalidated at once. */
     private static final int MAX_SORTED = 1_024;
 
     private static final class ReadsInFlight {
@@ -125,8 +126,7 @@ public final class Tracker {
         if (use.readsUndeclared()) {
             undeclared.begin();
         }
-        sorted.addAll(sorting);
-        if (sorted.size() > MAX_SORTED) {
+        if (sorted.addAll(sorting) && sorted.stream().mapToInt(LongKeys::weight).sum() > MAX_SORTED) {
             invalidateSorted();
         }
         read.clear();

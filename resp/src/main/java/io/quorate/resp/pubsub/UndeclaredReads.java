@@ -1,6 +1,7 @@
 package io.quorate.resp.pubsub;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.LongKeys;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -57,7 +58,7 @@ final class UndeclaredReads {
         Overtaking last = inFlight.peekLast();
         if (last != null && overtaking < MAX_OVERTAKING) {
             last.keys.add(storedKey.compact());
-            overtaking++;
+            overtaking += LongKeys.weight(storedKey);
         } else {
             flushed();
         }
@@ -72,7 +73,7 @@ final class UndeclaredReads {
     /** Adds the keys to invalidate after the oldest command's reply. Returns whether the client also needs a flush. */
     boolean replied(Set<Bytes> stale) {
         Overtaking first = inFlight.removeFirst();
-        overtaking -= first.keys.size();
+        overtaking -= first.keys.stream().mapToInt(LongKeys::weight).sum();
         stale.addAll(first.keys);
         return first.needsFlush;
     }

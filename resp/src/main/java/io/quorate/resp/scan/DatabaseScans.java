@@ -13,9 +13,12 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Glob;
+import io.quorate.core.redis.Reply;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.DatabaseFilter;
 import io.quorate.core.scan.MergedScan;
@@ -104,17 +107,25 @@ public final class DatabaseScans implements AtomicPage.Host {
     }
 
     /** Matches in slices, because one long key can take milliseconds. It skips the rest once the client has gone. */
-    public void forEachMatch(List<KeyedRecord> records, Glob glob, Consumer<KeyedRecord> action, Runnable onEnd) {
+    public void forEachMatch(
+            List<KeyedRecord> records,
+            Glob glob,
+            Consumer<KeyedRecord> action,
+            Runnable onEnd,
+            Consumer<Reply> onError) {
         long steps = 0;
         for (int index = 0; index < records.size() && !isAbandoned(); index++) {
             if (steps > SLICE_STEPS) {
                 List<KeyedRecord> rest = records.subList(index, records.size());
-                gateway.after(1, () -> forEachMatch(List.copyOf(rest), glob, action, onEnd));
+                gateway.after(1, () -> forEachMatch(List.copyOf(rest), glob, action, onEnd, onError));
                 return;
             }
             steps += glob.maxSteps(records.get(index).key());
             if (glob.matches(records.get(index).key())) {
                 action.accept(records.get(index));
+            } else if (glob.hasGivenUp()) {
+                onError.accept(Errors.failure(Glob.TOO_SLOW));
+                return;
             }
         }
         onEnd.run();
@@ -127,7 +138,7 @@ public final class DatabaseScans implements AtomicPage.Host {
         if (only.isPresent()) {
             // The prefix of a database has no special characters.
             Bytes stored = database.storedPrefix(glob.pattern());
-            pattern = stored.length() <= ClientRequest.Scan.MAX_PATTERN_BYTES ? stored : Bytes.EMPTY;
+            pattern = LongKeys.isLong(stored) ? Bytes.EMPTY : stored;
             int limit = ScanRequest.MAX_LIMIT;
             scan(
                     new ScanRequest(only.getAsInt(), prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS),
@@ -232,7 +243,7 @@ public final class DatabaseScans implements AtomicPage.Host {
                         : database.partition(gateway.partitioning().orElseThrow()),
                 filter.prefix().stored(),
                 // A cursor from another database can be too long.
-                from.slice(0, Math.min(from.length(), Limits.MAX_KEY_BYTES + 1)),
+                from.slice(0, Math.min(from.length(), Limits.MAX_STORED_KEY_BYTES + 1)),
                 request.limit(),
                 request.maxBytes(),
                 request.detail());

@@ -1,6 +1,7 @@
 package io.quorate.search.index;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.redis.search.FieldType;
@@ -38,9 +39,11 @@ final class DocumentBuilder {
     private long fingerprint;
 
     DocumentBuilder(Bytes key) {
-        BytesRef term = new BytesRef(key.toArray());
-        fields.add(new StringField(Layout.KEY, term, Field.Store.NO));
-        fields.add(new BinaryDocValuesField(Layout.KEY, term));
+        fields.add(new StringField(Layout.KEY, new BytesRef(Layout.termOf(key).toArray()), Field.Store.NO));
+        fields.add(new BinaryDocValuesField(Layout.KEY, new BytesRef(key.toArray())));
+        if (LongKeys.isLong(key)) {
+            fields.add(new StringField(Layout.LONG_KEY.field(), Layout.LONG_KEY.bytes(), Field.Store.NO));
+        }
     }
 
     /** @param values null if the key lacks the field */

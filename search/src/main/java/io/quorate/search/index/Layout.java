@@ -1,6 +1,9 @@
 package io.quorate.search.index;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.Checksums;
+import io.quorate.core.collection.BytePacker;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.redis.CommandException;
 import io.quorate.redis.search.Content;
 import io.quorate.redis.search.FieldType;
@@ -24,6 +27,7 @@ import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.index.FieldInvertState;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.LogByteSizeMergePolicy;
+import org.apache.lucene.index.Term;
 import org.apache.lucene.search.similarities.BM25Similarity;
 import org.apache.lucene.search.similarities.Similarity;
 
@@ -36,8 +40,11 @@ import org.apache.lucene.search.similarities.Similarity;
  */
 public final class Layout {
 
-    /** The key, as a term and as binary doc values. */
+    /** The key, as a {@linkplain #termOf term} and as binary doc values. */
     public static final String KEY = "key";
+
+    /** Finds the documents with long keys, whose terms do not spell them out. */
+    public static final Term LONG_KEY = new Term("_qlong", "");
 
     /** The words of all {@code TEXT} fields. */
     public static final String WORDS = "words";
@@ -195,5 +202,12 @@ public final class Layout {
         }
         return document.build(
                 words, Optional.ofNullable(language).flatMap(Language::named).orElse(definition.language()));
+    }
+
+    /** Returns the term of a key. Lucene limits a term to 32 KB, so that of a long key ends with a digest. */
+    public static Bytes termOf(Bytes key) {
+        return LongKeys.isLong(key)
+                ? BytePacker.join(List.of(key.view(0, LongKeys.SHORT_BYTES), Bytes.wrap(Checksums.sha256(key))))
+                : key;
     }
 }

@@ -155,7 +155,10 @@ final class Compiler {
             case Clause.Keys(var keys) ->
                 condition(terms(
                         Layout.KEY,
-                        keys.stream().<TermPattern>map(TermPattern.Exact::new).toList()));
+                        keys.stream()
+                                .map(Layout::termOf)
+                                .<TermPattern>map(TermPattern.Exact::new)
+                                .toList()));
             case Clause.Missing(Column column) -> condition(new TermQuery(new Term(Layout.MISSING, column.name())));
             case Clause.Range(Column column, double min, double max) ->
                 condition(DoubleField.newRangeQuery(column.name(), min, max));

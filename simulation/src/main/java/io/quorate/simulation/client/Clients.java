@@ -88,6 +88,7 @@ public final class Clients {
                 new QueueClients(cluster, invariants),
                 new LargeWrites(cluster),
                 new Documents(cluster),
+                new LongNames(cluster),
                 new SearchClients(cluster, invariants),
                 new WatchedKeys(cluster),
                 new Exports(cluster, invariants),

@@ -27,6 +27,9 @@ public enum Feature {
     PIPELINES(0.25),
     /** Redis collections of every type, and blocking pops. */
     COLLECTIONS(0.25),
+    /** Keys of more than 4 KiB. */
+    LONG_KEYS(0.3),
+
     /** JSON documents. */
     DOCUMENTS(0.3),
     /** Search indexes. Without it, the workers have no search engine. */

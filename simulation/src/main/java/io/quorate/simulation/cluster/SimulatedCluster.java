@@ -180,6 +180,7 @@ public final class SimulatedCluster {
         return has(Feature.COLLECTIONS)
                 || has(Feature.LONG_REQUESTS)
                 || has(Feature.SEARCH)
+                || has(Feature.LONG_KEYS)
                 || has(Feature.REDELIVERY)
                 || has(Feature.SIZE_LIMITS)
                 || has(Feature.EXPORT_SNAPSHOTS)

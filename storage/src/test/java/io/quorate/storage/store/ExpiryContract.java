@@ -12,6 +12,7 @@ import static io.quorate.storage.store.StoreSamples.record;
 import static io.quorate.storage.store.StoreSamples.remember;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries;
@@ -216,5 +217,16 @@ abstract class ExpiryContract extends SpaceContract {
         store.sync();
         crash();
         assertThat(store.expired(5, 0, 110, ALL)).isEqualTo(expected);
+    }
+
+    @Test
+    void aLongKeyCountsAsSeveralTowardTheLimit() {
+        String common = "k".repeat(Limits.MAX_KEY_BYTES);
+        store.write(
+                meta(5, 0, 1),
+                List.of(put(common + "a", expiring(1, "v", 10)), put(common + "b", expiring(1, "v", 20))));
+
+        assertThat(store.expired(5, 0, 30, 256)).isEqualTo(new Expiries(List.of(ofClient(common + "a", 10)), 20));
+        assertThat(store.expired(5, 0, 30, 512).due()).hasSize(2);
     }
 }

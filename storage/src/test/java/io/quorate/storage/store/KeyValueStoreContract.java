@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -65,6 +66,23 @@ public abstract class KeyValueStoreContract extends ViewContract {
         assertThat(store.read(5, Space.KEYS, key("b"))).contains(record(7, "two"));
         assertThat(store.read(5, Space.KEYS, key("c"))).isEmpty();
         assertThat(store.read(4, Space.KEYS, key("a"))).isEmpty();
+    }
+
+    @Test
+    void theLongestKeysAreListedInSmallChunksAndSurviveSnapshotsAndCrashes() throws Exception {
+        String common = "k".repeat(Limits.MAX_STORED_KEY_BYTES - 1);
+        Map<Bytes, Record> written = Map.of(key(common), record(1, "one"), key(common + "a"), record(1, "two"));
+        store.write(meta(5, 0, 1), List.of(put(common, record(1, "one")), put(common + "a", record(1, "two"))));
+        install(store, meta(6, 1, 1), written);
+        store.sync();
+        crash();
+
+        for (int partition : List.of(5, 6)) {
+            assertThat(StoreSamples.everything(store, partition)).isEqualTo(StoreSamples.ofClients(written));
+            assertThat(StoreSamples.keysFrom(store, partition, Bytes.EMPTY, 10)).containsExactly(key(common));
+            assertThat(store.read(partition, Space.KEYS, key(common + "a"))).contains(record(1, "two"));
+            assertThat(store.read(partition, Space.KEYS, key(common + "b"))).isEmpty();
+        }
     }
 
     @Test

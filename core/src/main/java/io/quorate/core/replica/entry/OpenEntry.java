@@ -331,7 +331,10 @@ public final class OpenEntry {
     }
 
     private void makeRoomFor(Change.Expire expire) {
-        if (changes(expire.space(), expire.key()) || isFull()) {
+        // With its two notifications, a long key fills most of a log record.
+        if (changes(expire.space(), expire.key())
+                || isFull()
+                || bytes + expire.key().length() > MAX_BYTES) {
             close();
         }
     }

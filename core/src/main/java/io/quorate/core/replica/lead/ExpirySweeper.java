@@ -46,7 +46,7 @@ import java.util.TreeSet;
  * those of earlier terms.
  */
 public final class ExpirySweeper implements Cleanup {
-    /** The maximum number of records per search. */
+    /** The {@linkplain Expiries#weight weight} at which a search ends. */
     public static final int MAX_FOUND = 1_024;
 
     private static final long PAUSE_NANOS = 500 * Now.NANOS_PER_MILLI;
@@ -187,7 +187,7 @@ public final class ExpirySweeper implements Cleanup {
     /** Adds the unflushed records to those of the store. */
     private Expiries withUnflushed(long logTimeMillis, Expiries stored) {
         Set<Expiries.Due> due = new TreeSet<>(stored.due());
-        due.addAll(unflushed.take(logTimeMillis, MAX_FOUND - due.size()));
+        due.addAll(unflushed.take(logTimeMillis, MAX_FOUND - stored.weight()));
         return new Expiries(List.copyOf(due), Math.min(stored.nextMillis(), unflushed.nextMillis()));
     }
 
@@ -225,11 +225,12 @@ public final class ExpirySweeper implements Cleanup {
                 deletedIndex = openEntry.lastAssignedIndex();
             }
         }
-        fields.sweep(hashes, expiries.due().size() >= MAX_FOUND);
+        boolean isAtLimit = expiries.weight() >= MAX_FOUND;
+        fields.sweep(hashes, isAtLimit);
         if (deferred > 0) {
             startOver();
         }
-        boolean isFull = expiries.due().size() >= MAX_FOUND && deferred < MAX_FOUND;
+        boolean isFull = isAtLimit && deferred < expiries.due().size();
         RequestView view = new RequestView(leader);
         retryIds.forEach(id -> view.read(Space.SYSTEM, id));
         Runnable finish = () -> {

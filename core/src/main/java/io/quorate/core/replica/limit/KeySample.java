@@ -2,6 +2,7 @@ package io.quorate.core.replica.limit;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.log.KeyRanges;
 import java.util.Collection;
 import java.util.NavigableMap;
@@ -20,6 +21,8 @@ final class KeySample {
 
     /** Only tests have limits for which this gives fewer keys. */
     private static final long LIMIT_BYTES_PER_KEY = SizeLimit.MIN_BYTES / MAX_KEYS;
+
+    private static final long MAX_NAME_BYTES = (long) MAX_KEYS * LongKeys.SHORT_BYTES;
 
     private static final long SEED = -1;
 
@@ -50,7 +53,11 @@ final class KeySample {
 
     /** Whether the database has lost so many keys that the sample has to be drawn again. */
     boolean isDepleted() {
-        return !isComplete() && keys.size() < maxKeys / 8;
+        return !isComplete() && keys.size() < maxKeys / 8 && nameBytes() < MAX_NAME_BYTES / 8;
+    }
+
+    private long nameBytes() {
+        return keys.keySet().stream().mapToLong(Bytes::length).sum();
     }
 
     void reset() {
@@ -85,7 +92,7 @@ final class KeySample {
         // The name may be a view of a large entry.
         Bytes name = key.name().compact();
         keys.put(name, new Sampled(new Candidate(name, key.bytes(), key.modifiedMillis(), key.expiresMillis()), index));
-        while (keys.size() > maxKeys) {
+        while (keys.size() > maxKeys || (LongKeys.isLong(name) && nameBytes() > MAX_NAME_BYTES)) {
             unitBytes *= 2;
             keys.values().removeIf(each -> !includes(each.key()));
         }

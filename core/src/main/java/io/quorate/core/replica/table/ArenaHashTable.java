@@ -6,6 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,9 @@ final class ArenaHashTable {
     private static final int LENGTH_BITS = 3;
     private static final int INDEX_BITS = Long.SIZE - 1 - DIGIT_BYTES * Byte.SIZE - LENGTH_BITS;
     private static final long INDEX_MASK = (1L << INDEX_BITS) - 1;
+
+    /** Keys that agree in this many bytes are compared instead, because each digit takes a level of recursion. */
+    private static final int MAX_DEPTH_BYTES = 256;
 
     private final long seed;
     private final ChunkPool pool;
@@ -157,7 +161,7 @@ final class ArenaHashTable {
         int low = 0;
         for (int high = handles.length; low < high; ) {
             int middle = (low + high) >>> 1;
-            if (key(handles[middle]).compareTo(from) < 0) {
+            if (keyView(handles[middle]).compareTo(from) < 0) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -192,10 +196,21 @@ final class ArenaHashTable {
             while (end < to && scratch[end] >>> INDEX_BITS == scratch[start] >>> INDEX_BITS) {
                 end++;
             }
-            if (end - start > 1) {
+            if (end - start > 1 && depth < MAX_DEPTH_BYTES) {
                 sort(handles, scratch, start, end, depth + DIGIT_BYTES);
+            } else if (end - start > 1) {
+                long[] group = Arrays.stream(handles, start, end)
+                        .boxed()
+                        .sorted(Comparator.comparing(this::keyView))
+                        .mapToLong(Long::longValue)
+                        .toArray();
+                System.arraycopy(group, 0, handles, start, group.length);
             }
         }
+    }
+
+    private Bytes keyView(long handle) {
+        return Bytes.wrap(chunkOf(handle), position(handle) + HEADER_BYTES, keyBytes(handle));
     }
 
     /** Returns the next bytes of a key, padded with zeros, and then how many it has. A shorter key thus sorts first. */

@@ -103,10 +103,10 @@ final class PageBuilder {
         }
     }
 
-    /** The gateway matches the names of escaped keys. */
+    /** The gateway matches the names of escaped keys, and reports a match that gives up. */
     private boolean matches(Bytes key) {
         steps += glob == null ? 0 : glob.maxSteps(key);
-        return glob == null || glob.matches(key) || Database.isEscaped(key);
+        return glob == null || glob.matches(key) || glob.hasGivenUp() || Database.isEscaped(key);
     }
 
     private void add(Bytes key, Record record) {

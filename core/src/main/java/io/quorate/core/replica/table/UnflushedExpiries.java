@@ -2,6 +2,7 @@ package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries.Due;
@@ -22,6 +23,7 @@ public final class UnflushedExpiries {
 
     private final KeyTable table;
     private final NavigableSet<Due> soon = new TreeSet<>();
+    private int soonWeight;
     private long freezes;
     private long othersMillis = Long.MIN_VALUE;
 
@@ -37,8 +39,8 @@ public final class UnflushedExpiries {
     /** Adds a record that has been applied. */
     public void add(Space space, Bytes key, long dueMillis) {
         forgetFrozen();
-        if (soon.size() < MAX_KEYS && dueMillis - HORIZON_MILLIS <= table.logTimeMillis()) {
-            soon.add(new Due(space, key.compact(), dueMillis));
+        if (soonWeight < MAX_KEYS && dueMillis - HORIZON_MILLIS <= table.logTimeMillis()) {
+            soonWeight += soon.add(new Due(space, key.compact(), dueMillis)) ? LongKeys.weight(key) : 0;
         } else {
             othersMillis = Math.min(othersMillis, dueMillis);
         }
@@ -62,14 +64,17 @@ public final class UnflushedExpiries {
         frozenMillis = Record.NEVER;
     }
 
-    /** Removes the keys that are due, up to a limit, and returns those whose record in memory still has that time. */
+    /** Removes the keys that are due, up to a limit on their weight, and returns those whose record in memory still has that time. */
     public List<Due> take(long logTimeMillis, int limit) {
         List<Due> due = new ArrayList<>();
-        while (due.size() < limit && !soon.isEmpty() && soon.getFirst().expiresMillis() <= logTimeMillis) {
+        int weight = 0;
+        while (weight < limit && !soon.isEmpty() && soon.getFirst().expiresMillis() <= logTimeMillis) {
             Due first = soon.removeFirst();
+            soonWeight -= LongKeys.weight(first.key());
             if (table.lookup(first.space(), first.key(), false) instanceof Lookup.Found(Record record)
                     && FieldTimes.dueMillis(record) == first.expiresMillis()) {
                 due.add(Due.of(first.space(), first.key(), record));
+                weight += LongKeys.weight(first.key());
             }
         }
         return due;
@@ -86,6 +91,7 @@ public final class UnflushedExpiries {
             freezes = table.freezes();
             frozenMillis = nextMillis();
             soon.clear();
+            soonWeight = 0;
             othersMillis = Record.NEVER;
         }
     }

@@ -1,17 +1,24 @@
 package io.quorate.core.worker.gateway;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadRequest;
+import io.quorate.api.ScanRequest;
+import io.quorate.api.WatchRequest;
+import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.PartitionRoute;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
 import io.quorate.core.message.ForwardedRequest;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.replica.Replicas;
@@ -21,11 +28,14 @@ import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.rules.Rule;
+import io.quorate.core.transaction.KeyUse;
+import io.quorate.core.transaction.TransactionRequest;
 import io.quorate.core.worker.gateway.GatewayRequest.Location;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Routes each client request to its partition's leader, on this worker or another, and responds by the deadline.
@@ -178,7 +188,9 @@ public final class Gateway {
     /** Sends the read to a replica in this region. It goes to the leader unless a usable reply arrives in time. */
     void submitToNearbyReplica(long requestId, ReadRequest read, long deadlineNanos, String nearbyReplica) {
         var request = new GatewayRequest(requestId, new ClientRequest.Read(read), context.nanos(), deadlineNanos);
-        if (requests.admit(request)) {
+        if (needsHigherLevel(request.request)) {
+            submit(request, "");
+        } else if (requests.admit(request)) {
             var local = new ClientRequest.Read(ReadRequest.local(read.key()));
             int partition = partitionOf(request).orElseThrow();
             request.sentToNearbyReplica = true;
@@ -202,8 +214,13 @@ public final class Gateway {
             rejectAsNotReady(request, tooFewWorkersDetail());
             return;
         }
-        if (!context.isRegistered() && request.request instanceof ClientRequest.Redis) {
+        boolean needsHigherLevel = needsHigherLevel(request.request);
+        if (!context.isRegistered() && (needsHigherLevel || request.request instanceof ClientRequest.Redis)) {
             awaitRegistration(request);
+            return;
+        }
+        if (needsHigherLevel) {
+            requests.finish(request, request.request.rejected(Problem.KEY_TOO_LARGE, Errors.LONG_KEY));
             return;
         }
         Optional<Member> leader = route.flatMap(PartitionRoute::leader);
@@ -214,6 +231,35 @@ public final class Gateway {
         } else {
             retries.park(request, Long.MAX_VALUE);
         }
+    }
+
+    private boolean needsHigherLevel(ClientRequest request) {
+        return context.level() < FeatureLevel.V0_7 && encodedKeys(request).anyMatch(LongKeys::isLong);
+    }
+
+    /** The keys and prefixes that release 0.6.0 decodes with a limit. The arguments of Redis commands have none. */
+    private static Stream<Bytes> encodedKeys(ClientRequest request) {
+        return switch (request) {
+            case ClientRequest.Write(WriteRequest write) ->
+                write.commands().stream().map(Command::key);
+            case ClientRequest.Transact(WriteRequest write) ->
+                write.commands().stream().map(Command::key);
+            case ClientRequest.Read(ReadRequest read) -> Stream.of(read.key());
+            // A position can be one byte longer than a key.
+            case ClientRequest.Scan(ScanRequest scan, var _, var _) ->
+                Stream.of(
+                        scan.prefix(),
+                        scan.from()
+                                .view(
+                                        Math.min(1, scan.from().length()),
+                                        scan.from().length()));
+            case ClientRequest.Watch(WatchRequest watch) -> Stream.of(watch.prefix());
+            case ClientRequest.Step(var _, var _, TransactionRequest.Prepare prepare) ->
+                prepare.keys().stream().map(KeyUse::key);
+            case ClientRequest.Step(var _, var _, TransactionRequest.Read read) ->
+                read.keys().stream().map(KeyUse::key);
+            default -> Stream.empty();
+        };
     }
 
     /** The first heartbeat response has the cluster's feature level and Redis settings. */

@@ -3,8 +3,10 @@ package io.quorate.core.replica.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -76,5 +78,16 @@ class ArenaHashTableTest {
         Map<Bytes, Bytes> reported = new HashMap<>();
         table.forEach((key, state) -> assertThat(reported.put(key, state)).isNull());
         return reported;
+    }
+
+    @Test
+    void keysSortAfterTheLongestCommonPrefix() {
+        String common = "k".repeat(Limits.MAX_KEY_BYTES - 1);
+        for (String key : List.of(common + "c", "l", common, common + "a", "k".repeat(300) + "z", common + "b")) {
+            table.put(Bytes.utf8(key), Bytes.EMPTY);
+        }
+
+        assertThat(Arrays.stream(table.sorted()).mapToObj(table::key))
+                .isEqualTo(contents().keySet().stream().sorted().toList());
     }
 }

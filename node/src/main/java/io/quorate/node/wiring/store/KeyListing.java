@@ -18,6 +18,9 @@ import java.util.TreeSet;
 
 /** Lists a page of a worker's keys by merging the memtables over the store. */
 public final class KeyListing {
+    /** A page ends once its keys have this size. */
+    private static final long MAX_BYTES = 4 << 20;
+
     private KeyListing() {}
 
     /** @param ranges the in-memory entries with the prefix, by partition, captured before the store is read */
@@ -39,7 +42,8 @@ public final class KeyListing {
             KeyValueStore store, int partition, MemoryRange range, KeyQuery query, NavigableSet<Bytes> keys) {
         Optional<Bytes> from = Optional.of(query.after().map(Bytes::successor).orElse(Bytes.EMPTY));
         int found = 0;
-        while (from.isPresent() && found < query.limit()) {
+        long foundBytes = 0;
+        while (from.isPresent() && found < query.limit() && foundBytes < MAX_BYTES) {
             ScanRequest request = new ScanRequest(
                     partition,
                     query.prefix(),
@@ -52,11 +56,17 @@ public final class KeyListing {
                     (within, start, limit) -> RecordChunk.of(within, store.recordsFrom(partition, start, limit)));
             page.records().stream().map(KeyedRecord::key).forEach(keys::add);
             found += page.count();
+            foundBytes += page.records().stream()
+                    .mapToLong(each -> each.key().length())
+                    .sum();
             from = page.next();
         }
-        boolean more = from.isPresent() || keys.size() > query.limit();
-        while (keys.size() > query.limit()) {
-            keys.pollLast();
+        boolean more = from.isPresent();
+        long bytes = keys.stream().mapToLong(Bytes::length).sum();
+        while (keys.size() > query.limit()
+                || (!keys.isEmpty() && bytes - keys.getLast().length() >= MAX_BYTES)) {
+            bytes -= keys.removeLast().length();
+            more = true;
         }
         return more;
     }

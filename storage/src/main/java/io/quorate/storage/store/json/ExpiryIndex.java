@@ -5,9 +5,7 @@ import io.quorate.core.log.FieldTimes;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.storage.store.SpaceKey;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -35,15 +33,6 @@ final class ExpiryIndex {
     }
 
     Expiries expired(long fromMillis, long logTimeMillis, int limit) {
-        List<Due> found = new ArrayList<>();
-        for (Due due : byTime) {
-            if (due.expiresMillis() > logTimeMillis || found.size() == limit) {
-                return new Expiries(found, due.expiresMillis());
-            }
-            if (due.expiresMillis() >= fromMillis) {
-                found.add(due);
-            }
-        }
-        return new Expiries(found, Record.NEVER);
+        return Expiries.first(byTime, fromMillis, logTimeMillis, limit);
     }
 }

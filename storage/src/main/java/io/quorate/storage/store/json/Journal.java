@@ -59,6 +59,7 @@ final class Journal<V> {
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
     private static final int CRC_DIGITS = 8;
     private static final int MAX_OBSOLETE_LINES = 1_000;
+    private static final int MAX_OBSOLETE_BYTES = 16 << 20;
     private static final HexFormat HEX = HexFormat.of();
 
     final NavigableMap<Bytes, V> entries = new TreeMap<>();
@@ -67,6 +68,11 @@ final class Journal<V> {
     private final Path file;
     private final Format<V> format;
     private int lines;
+
+    /** The size of the file without obsolete lines, as far as known, and with them. A few lines with long keys are large. */
+    private long compactBytes;
+
+    private long bytes;
     private boolean torn;
 
     Journal(Path directory, String name, Format<V> format) {
@@ -88,6 +94,8 @@ final class Journal<V> {
             intact &= isIntact(each) && replay(each.substring(CRC_DIGITS));
         }
         lines = all.size();
+        bytes = text.length();
+        compactBytes = entries.keySet().stream().mapToLong(Bytes::length).sum();
         if (!intact) {
             LOG.warn(
                     "Dropped corrupt lines from {}. If {} are missing, use /pull to repair the replica.",
@@ -125,7 +133,9 @@ final class Journal<V> {
         if (added.isEmpty()) {
             return;
         }
-        if (torn || lines > 2 * (entries.size() + added.size()) + MAX_OBSOLETE_LINES) {
+        if (torn
+                || lines > 2 * (entries.size() + added.size()) + MAX_OBSOLETE_LINES
+                || bytes > 2 * compactBytes + MAX_OBSOLETE_BYTES) {
             rewrite();
         }
         boolean isNew = !Files.exists(file);
@@ -137,6 +147,7 @@ final class Journal<V> {
             Directories.sync(directory);
         }
         lines += added.size() + (lines == 0 ? 1 : 0);
+        bytes += added.stream().mapToLong(String::length).sum();
     }
 
     /** Makes a journaled change visible. */
@@ -150,6 +161,8 @@ final class Journal<V> {
         entries.forEach((key, value) -> text.append(line(key, Optional.of(value))));
         DurableFiles.replaceDurably(file, ascii(text));
         lines = entries.size() + 1;
+        bytes = text.length();
+        compactBytes = bytes;
         torn = false;
     }
 

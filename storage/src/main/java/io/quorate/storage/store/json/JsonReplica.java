@@ -215,7 +215,7 @@ final class JsonReplica {
             }
             Record record = reading.apply(key);
             records.add(new KeyedRecord(key, record));
-            bytes += record.value().bytes().length();
+            bytes += key.length() + record.value().bytes().length();
         }
         return records;
     }

@@ -55,8 +55,9 @@ final class CountWalk implements AutoCloseable {
             Source source = sources.getFirst();
             if (source.cursor().valid()) {
                 Bytes encoded = Bytes.wrap(source.cursor().value());
-                sums.add(source.space(), DataKeys.recordKey(source.cursor().key()), encoded, sign);
-                bytes += encoded.length();
+                Bytes key = DataKeys.recordKey(source.cursor().key());
+                sums.add(source.space(), key, encoded, sign);
+                bytes += key.length() + encoded.length();
                 source.cursor().next();
             } else {
                 sources.removeFirst().cursor().close();

@@ -101,7 +101,7 @@ final class KeyReadAhead {
             boolean isValid = cursor.valid();
             for (; isValid && chunk.size() < chunkRecords && bytes < MAX_CHUNK_BYTES; isValid = cursor.valid()) {
                 chunk.addLast(new Stored(cursor.key(), cursor.value()));
-                bytes += chunk.getLast().value().length;
+                bytes += chunk.getLast().key().length + chunk.getLast().value().length;
                 cursor.next();
             }
             to = isValid ? cursor.key() : cursor.stoppedAt().orElse(end);

@@ -2,6 +2,7 @@ package io.quorate.storage.store.rocksdb;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.Expiries.Due;
@@ -35,6 +36,9 @@ final class RocksExpiries {
 
     /** Limits the work of a search that encounters many stale entries. */
     static final int MAX_REMOVED = 10_000;
+
+    /** Limits its memory if their keys are long. */
+    private static final int MAX_REMOVED_BYTES = 32 << 20;
 
     private static final int MAX_LIVE = 1_024;
     private static final int MIN_PURGED = 100;
@@ -98,8 +102,10 @@ final class RocksExpiries {
         List<byte[]> stale = new ArrayList<>();
         try (RocksCursor cursor =
                 database.cursor(RocksFamily.EXPIRY, first, DataKeys.end(partition, keyGeneration), null)) {
-            for (int checked = 0; checked < MAX_CHECKED && cursor.valid(); checked++, cursor.next()) {
-                if (live(partition, keyGeneration, ExpiryKeys.due(cursor.key())).isEmpty()) {
+            for (int checked = 0; checked < MAX_CHECKED && cursor.valid(); cursor.next()) {
+                Due entry = ExpiryKeys.due(cursor.key());
+                checked += LongKeys.weight(entry.key());
+                if (live(partition, keyGeneration, entry).isEmpty()) {
                     stale.add(cursor.key());
                 }
             }
@@ -129,6 +135,8 @@ final class RocksExpiries {
         List<Due> due = new ArrayList<>();
         List<byte[]> stale = new ArrayList<>();
         long nextMillis = Record.NEVER;
+        int weight = 0;
+        long staleBytes = 0;
         Head first = null;
         try (RocksCursor cursor = database.cursor(RocksFamily.EXPIRY, begin, end, null)) {
             for (; cursor.valid(); cursor.next()) {
@@ -137,11 +145,21 @@ final class RocksExpiries {
                 if (due.isEmpty()) {
                     first = new Head(state, entry.expiresMillis(), Bytes.wrap(cursor.key()));
                 }
-                if (entry.expiresMillis() > logTimeMillis || due.size() == limit || stale.size() == maxRemoved) {
+                if (entry.expiresMillis() > logTimeMillis
+                        || weight >= limit
+                        || stale.size() == maxRemoved
+                        || staleBytes >= MAX_REMOVED_BYTES) {
                     nextMillis = entry.expiresMillis();
                     break;
                 }
-                live(partition, keyGeneration, entry).ifPresentOrElse(due::add, () -> stale.add(cursor.key()));
+                Optional<Due> live = live(partition, keyGeneration, entry);
+                if (live.isPresent()) {
+                    due.add(live.get());
+                    weight += LongKeys.weight(entry.key());
+                } else {
+                    stale.add(cursor.key());
+                    staleBytes += entry.key().length();
+                }
             }
         }
         remove(stale);

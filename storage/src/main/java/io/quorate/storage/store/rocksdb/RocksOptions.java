@@ -35,6 +35,9 @@ final class RocksOptions implements AutoCloseable {
     private static final long BLOCK_BYTES = 8L << 10;
     private static final int BLOOM_BITS_PER_KEY = 10;
 
+    /** An index spells out only every so many keys. Otherwise memory would hold all long keys that share a long prefix. */
+    private static final int INDEX_RESTART_INTERVAL = 16;
+
     /** Not left to RocksDB's default, because the previous release must be able to read the tables after a rollback. */
     private static final int TABLE_FORMAT = 7;
 
@@ -170,12 +173,15 @@ final class RocksOptions implements AutoCloseable {
                 // A whole index or filter that misses the cache would be read from its file for a single key.
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(true)
+                .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL)
                 .setPinTopLevelIndexAndFilter(true)
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
         Properties withoutSetter = new Properties();
         withoutSetter.setProperty("uncache_aggressiveness", String.valueOf(UNCACHE_AGGRESSIVENESS));
+        // A file's index is in memory until the file ends. With long keys that compress well, it far exceeds the data.
+        withoutSetter.setProperty("target_file_size_is_upper_bound", "true");
         return track(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter))
                 .setWriteBufferSize(bufferBytes)
                 .setTargetFileSizeBase(FILE_BYTES)
