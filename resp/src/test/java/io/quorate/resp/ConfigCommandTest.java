@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
 import io.quorate.core.port.AccessService;
 import io.quorate.resp.execution.RedisSettings;
 import io.quorate.resp.execution.ServerOptions;
@@ -16,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** CONFIG SET, CONFIG REWRITE and SHUTDOWN. */
 class ConfigCommandTest {
-    private RedisConfig config = RedisConfig.NONE.with(new SizeLimit(2, 5_000_000, SizeLimit.Policy.NOEVICTION));
+    private RedisConfig config =
+            RedisConfig.NONE.with(new SizeLimit(new Database(2), 5_000_000, SizeLimit.Policy.NOEVICTION));
     private int failures;
     private int shutdowns;
     private final FakeKeyspace keyspace = new FakeKeyspace();

@@ -185,11 +185,7 @@ public sealed interface ClientRequest {
      * @param database limits the reply to this database, unless it is the sharded one
      * @param awaitsLocks whether it waits for transactions and long requests, which it could otherwise count in part
      */
-    record Count(int partition, Database database, boolean awaitsLocks) implements ClientRequest {
-        public Count(int partition, int code, boolean awaitsLocks) {
-            this(partition, new Database(code), awaitsLocks);
-        }
-    }
+    record Count(int partition, Database database, boolean awaitsLocks) implements ClientRequest {}
 
     /** A long poll for changes in one partition. */
     record Watch(WatchRequest request) implements ClientRequest {}

@@ -11,8 +11,4 @@ import io.quorate.core.key.Database;
  *     keys. Changes to pages count once they are flushed
  * @param isMarked whether it has a marker, which only release 0.6.0 asks
  */
-public record KeyCounts(Database database, long keys, long expiring, long bytes, boolean isMarked) {
-    public KeyCounts(int code, long keys, long expiring, long bytes, boolean isMarked) {
-        this(new Database(code), keys, expiring, bytes, isMarked);
-    }
-}
+public record KeyCounts(Database database, long keys, long expiring, long bytes, boolean isMarked) {}

@@ -59,11 +59,6 @@ public record RedisBatch(
                 false);
     }
 
-    public RedisBatch(
-            int partition, int partitions, int code, int maxValueBytes, boolean writes, List<AtomicCommand> commands) {
-        this(partition, partitions, new Database(code), maxValueBytes, writes, commands);
-    }
-
     /** Creates a request of internal commands, which take stored keys. */
     public static RedisBatch of(int partition, int partitions, boolean writes, List<AtomicCommand> commands) {
         return new RedisBatch(partition, partitions, Database.SHARDED, 0, writes, commands);

@@ -55,7 +55,7 @@ final class HotKeysTest {
     void aLightLoadIsCountedExactlyAndForgottenAfterTwoWindows() {
         HotKeys hotKeys = new HotKeys(LeaderCommands.ENGINE, new Random(1)::nextInt, 0);
         AtomicCommand get = new Arguments(List.of(Bytes.utf8("GET"), HOT));
-        var pipeline = new RedisBatch(7, PARTITIONS, 1, 100, false, Collections.nCopies(50, get));
+        var pipeline = new RedisBatch(7, PARTITIONS, new Database(1), 100, false, Collections.nCopies(50, get));
         hotKeys.count(new ClientRequest.Redis(pipeline), MAP);
         hotKeys.tick(HotKeys.WINDOW_NANOS);
 

@@ -90,7 +90,7 @@ final class ScanCalls {
         worker.requireResponse(
                 requestId,
                 counts
-                        ? new ClientRequest.Count(partition, 0, awaitsLocks)
+                        ? new ClientRequest.Count(partition, Database.SHARDED, awaitsLocks)
                         : new ClientRequest.Scan(request, false, pattern),
                 timeoutNanos,
                 () -> "no response: " + scan);

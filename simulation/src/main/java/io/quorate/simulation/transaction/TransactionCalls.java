@@ -222,8 +222,8 @@ public final class TransactionCalls extends FeatureClient {
                 .map(partitioning::of)
                 .distinct()
                 .toList();
-        var run =
-                new RedisBatch(used.getFirst(), partitioning.partitions(), 0, 1 << 20, writes, List.of(atomicCommand));
+        var run = new RedisBatch(
+                used.getFirst(), partitioning.partitions(), Database.SHARDED, 1 << 20, writes, List.of(atomicCommand));
         return new ClientRequest.Redis(used.size() > 1 ? run.acrossPartitions() : run);
     }
 

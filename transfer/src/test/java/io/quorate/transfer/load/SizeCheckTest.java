@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.KeyCounts;
 import java.util.Arrays;
 import java.util.List;
@@ -16,10 +17,11 @@ class SizeCheckTest {
     private static SizeCheck check(long... mebibytes) {
         PrimitiveIterator.OfLong sizes = Arrays.stream(mebibytes).iterator();
         return new SizeCheck(
-                () -> Optional.of(RedisConfig.NONE.with(new SizeLimit(0, 2 << 20, SizeLimit.Policy.NOEVICTION))),
+                () -> Optional.of(
+                        RedisConfig.NONE.with(new SizeLimit(Database.SHARDED, 2 << 20, SizeLimit.Policy.NOEVICTION))),
                 () -> Optional.of(List.of(
-                        new KeyCounts(0, 1, 0, 99 << 20, false),
-                        new KeyCounts(16, 1, 0, sizes.nextLong() << 20, true))));
+                        new KeyCounts(Database.SHARDED, 1, 0, 99 << 20, false),
+                        new KeyCounts(new Database(16), 1, 0, sizes.nextLong() << 20, true))));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorate.node.peer.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedReply;
@@ -115,7 +116,7 @@ class LargeMessageTransfersTest {
 
     private static Message.Forward request(long id, int bytes) {
         var command = new Arguments(List.of(Bytes.utf8("SET"), Bytes.utf8("k"), value(bytes)));
-        var batch = new RedisBatch(0, 8, 1, bytes, true, List.of(command));
+        var batch = new RedisBatch(0, 8, new Database(1), bytes, true, List.of(command));
         return new Message.Forward(new ForwardedRequest(id, 0, 1_000, 1, new ClientRequest.Redis(batch)));
     }
 
