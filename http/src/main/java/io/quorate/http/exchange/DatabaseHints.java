@@ -7,6 +7,7 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -45,7 +46,7 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
                         outcome instanceof ReadOutcome.Found
                                 ? plain.withDetail(
                                         "Key '%s' does not exist in database %d, but it does in database 0. Add db=0."
-                                                .formatted(name, sharded()))
+                                                .formatted(Key.text(storedKey), sharded()))
                                 : plain));
     }
 
@@ -65,7 +66,7 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
         Consumer<ClientReply> onReply = reply -> next.accept(
                 reply instanceof ClientReply.Scanned(ScanOutcome.Page page)
                                 && page.records().stream().anyMatch(each -> prefix.contains(each.key()))
-                        ? Optional.of(hint(prefix.name()))
+                        ? Optional.of(hint(empty))
                         : Optional.empty());
         calls.service()
                 .as(calls.exchange().caller())
@@ -75,11 +76,11 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
                         calls.exchange().guarded(onReply));
     }
 
-    private String hint(Bytes prefix) {
-        return prefix.isEmpty()
+    private String hint(KeyPrefix prefix) {
+        return prefix.name().isEmpty()
                 ? "Database %d has no keys, but database 0 has some. Add db=0.".formatted(sharded())
                 : "No key in database %d has the prefix '%s', but some in database 0 do. Add db=0."
-                        .formatted(sharded(), prefix);
+                        .formatted(sharded(), Key.text(prefix.stored()));
     }
 
     /** Returns database 0 if it is worth a request. The Java client reports a miss without its detail. */
