@@ -99,6 +99,7 @@ class ArchitectureTest {
                                 "com.google.re2j",
                                 "io.quorate.api..",
                                 "io.quorate.redis..",
+                                "io.quorate.core.key",
                                 "io.quorate.core.redis",
                                 "io.quorate.core.collection")
                         .or(belongToAnyOf(

@@ -2,7 +2,6 @@ package io.quorate.core.message;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
-import io.quorate.api.Limits;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
@@ -17,6 +16,7 @@ import io.quorate.core.access.Permissions;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.CommandEngine;
@@ -162,7 +162,7 @@ public sealed interface ClientRequest {
      *     keys match; empty for all keys
      */
     record Scan(ScanRequest request, boolean avoidsTransactions, Bytes pattern) implements ClientRequest {
-        public static final int MAX_PATTERN_BYTES = Limits.MAX_KEY_BYTES;
+        public static final int MAX_PATTERN_BYTES = LongKeys.SHORT_BYTES;
 
         public Scan {
             if (pattern.length() > (avoidsTransactions ? 0 : MAX_PATTERN_BYTES)) {

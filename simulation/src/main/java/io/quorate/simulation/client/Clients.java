@@ -25,6 +25,7 @@ import io.quorate.simulation.limit.CacheClients;
 import io.quorate.simulation.machine.Requests;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.queue.QueueClients;
+import io.quorate.simulation.queue.SeparateDatabases;
 import io.quorate.simulation.transaction.RestorePoints;
 import io.quorate.simulation.transaction.TransactionCalls;
 import java.util.HashMap;
@@ -90,6 +91,7 @@ public final class Clients {
                 new Documents(cluster),
                 new LongNames(cluster),
                 new SearchClients(cluster, invariants),
+                new SeparateDatabases(cluster, invariants),
                 new WatchedKeys(cluster),
                 new Exports(cluster, invariants),
                 new ChangeFollower(cluster, invariants),
