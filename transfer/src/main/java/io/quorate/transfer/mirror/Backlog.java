@@ -1,6 +1,7 @@
 package io.quorate.transfer.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.LongKeys;
 import io.quorate.transfer.key.CollectionSchedule;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * oldest time gives the lag. Thread-safe.
  */
 final class Backlog {
-    /** Beyond this many keys, a full comparison of the side is queued instead. */
+    /** Beyond this many keys, a full comparison of the side is queued instead. A long key counts as several. */
     static final int MAX_KEYS = 50_000;
 
     /** A healthy watch sends a heartbeat every five seconds. */
@@ -35,6 +36,7 @@ final class Backlog {
     private final Map<Side, Long> lastEventMillis = new EnumMap<>(Side.class);
     private final Set<Side> watched = EnumSet.noneOf(Side.class);
     private long inProgressSinceMillis = Long.MAX_VALUE;
+    private long weight;
 
     /** Keys to reconcile, and sides to compare in full. */
     record Work(List<Bytes> keys, List<Side> sides) {}
@@ -48,10 +50,10 @@ final class Backlog {
     synchronized void onWatchEvent(Side side, Optional<Bytes> changed) {
         long now = clockMillis.getAsLong();
         long last = Objects.requireNonNull(lastEventMillis.put(side, now));
-        if (watched.add(side) || (changed.isPresent() && keys.size() >= MAX_KEYS)) {
+        if (watched.add(side) || (changed.isPresent() && weight >= MAX_KEYS)) {
             comparisons.putIfAbsent(side, last);
         } else {
-            changed.ifPresent(key -> keys.putIfAbsent(key, now - last > HEARTBEAT_TIMEOUT_MILLIS ? last : now));
+            changed.ifPresent(key -> queue(key, now - last > HEARTBEAT_TIMEOUT_MILLIS ? last : now));
         }
         notifyAll();
     }
@@ -73,13 +75,14 @@ final class Backlog {
                         .toList(),
                 List.copyOf(comparisons.keySet()));
         work.keys().forEach(keys::remove);
+        weight -= work.keys().stream().mapToLong(LongKeys::weight).sum();
         comparisons.clear();
         return work;
     }
 
     /** Requeues keys that still differ. */
     synchronized void requeue(List<Bytes> changedKeys) {
-        changedKeys.forEach(key -> keys.putIfAbsent(key, clockMillis.getAsLong()));
+        changedKeys.forEach(key -> queue(key, clockMillis.getAsLong()));
     }
 
     /** Queues a collection of the current work for copying. Blocks while {@link #MAX_KEYS} others wait. */
@@ -112,8 +115,13 @@ final class Backlog {
 
     /** @param isDone false if the copy must be repeated */
     synchronized void finishCollection(Bytes key, boolean isDone) {
-        keys.merge(key, collections.finish(key, isDone, clockMillis.getAsLong()), Math::min);
+        queue(key, collections.finish(key, isDone, clockMillis.getAsLong()));
         notifyAll();
+    }
+
+    private void queue(Bytes key, long sinceMillis) {
+        weight += keys.containsKey(key) ? 0 : LongKeys.weight(key);
+        keys.merge(key, sinceMillis, Math::min);
     }
 
     private long oldestMillis() {

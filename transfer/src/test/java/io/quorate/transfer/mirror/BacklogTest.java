@@ -3,6 +3,7 @@ package io.quorate.transfer.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.transfer.key.CollectionSchedule;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,19 @@ class BacklogTest {
         assertThat(schedule.start(700)).contains(other);
         assertThat(schedule.start(4_999)).isEmpty();
         assertThat(schedule.start(5_000)).contains(busy);
+    }
+
+    @Test
+    void fewerLongKeysBecomeAComparison() throws InterruptedException {
+        backlog.onWatchEvent(Side.FROM, Optional.empty());
+        backlog.take(1);
+        Bytes names = Bytes.utf8("k".repeat(Limits.MAX_KEY_BYTES));
+        IntStream.range(0, 200)
+                .forEach(i -> backlog.onWatchEvent(Side.FROM, Optional.of(names.view(0, names.length() - i))));
+        assertThat(backlog.take(1).sides()).containsExactly(Side.FROM);
+
+        backlog.onWatchEvent(Side.FROM, Optional.of(names));
+        assertThat(backlog.take(1).sides()).isEmpty();
     }
 
     @Test
