@@ -3,11 +3,16 @@ package io.quorate.core.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.WriteRequest;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.key.Numbering;
+import io.quorate.core.message.ClientRequest;
+import io.quorate.core.redis.NoCommands;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -152,6 +157,22 @@ class GrantSyntaxTest {
                 .withHint(Bytes.utf8(stored(key)), new Permissions(List.of(written(grant))), PROFILE);
 
         assertThat(denial.detail().contains("in database 0")).isEqualTo(hasHint);
+    }
+
+    @Test
+    void aRequestIsAuthorizedAndAuditedInTheDatabaseOfEachKey() {
+        var write = new ClientRequest.Write(new WriteRequest(
+                Stream.of("%16}a", "%16}b", "c")
+                        .<Command>map(key -> new Command.Delete(Bytes.utf8(stored(key))))
+                        .toList(),
+                Optional.empty()));
+
+        assertThat(write.describe(NoCommands.ENGINE, PROFILE))
+                .isEqualTo("write 'a', 'b' in database 0; 'c' in database 16");
+        assertThat(write.isAllowedBy(new Permissions(List.of(written("write-db:16")))))
+                .isFalse();
+        assertThat(write.isAllowedBy(new Permissions(List.of(written("write-db:16"), written("write-db:0")))))
+                .isTrue();
     }
 
     @Test
