@@ -72,13 +72,21 @@ class OneKeyEverywhereIT {
     }
 
     private String redisCli(String... command) {
-        Stream<String> client = Stream.of("redis-cli", "-p", "" + node.redisPort(), "--no-auth-warning", "-a", PASSWORD);
-        return output(SystemCommand.run(Stream.concat(client, Stream.of(command)).toArray(String[]::new)));
+        Stream<String> client =
+                Stream.of("redis-cli", "-p", "" + node.redisPort(), "--no-auth-warning", "-a", PASSWORD);
+        return output(
+                SystemCommand.run(Stream.concat(client, Stream.of(command)).toArray(String[]::new)));
     }
 
     private String curl(String user, String target) {
         return output(SystemCommand.run(
-                "curl", "-sS", "-H", "Accept: application/json", "-u", user + ":" + PASSWORD, "http://127.0.0.1:" + (node.port() + 1) + target));
+                "curl",
+                "-sS",
+                "-H",
+                "Accept: application/json",
+                "-u",
+                user + ":" + PASSWORD,
+                "http://127.0.0.1:" + (node.port() + 1) + target));
     }
 
     private String quorate(String... arguments) {
@@ -182,7 +190,8 @@ class OneKeyEverywhereIT {
     private Instant newestRestorePoint() {
         String status = SystemCommand.run("curl", "-sS", "-u", "default:" + PASSWORD, node.address() + "/admin/backup")
                 .output();
-        return Instant.parse(JsonMapper.shared().readTree(status).at("/backup/newest").asString(Instant.EPOCH.toString()));
+        return Instant.parse(
+                JsonMapper.shared().readTree(status).at("/backup/newest").asString(Instant.EPOCH.toString()));
     }
 
     private Page signIn(String user) {
