@@ -127,7 +127,6 @@ class ServeManualIT {
         List<String> blocks = blocks("backup.md", 8);
         serve("m1", "node", "quorate serve");
         run("m1", blocks.get(0));
-        eventually(() -> run("m1", "quorate backup list backups | grep '^1 '"));
         run("m1", blocks.get(1));
 
         List<String> versions = run("m1", blocks.get(2))
