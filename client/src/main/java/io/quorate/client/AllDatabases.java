@@ -74,7 +74,7 @@ public final class AllDatabases {
      * @throws QuorateException if the request failed
      */
     public Page page(ListOptions options) {
-        return inAll.call(ClientCalls.pageOfAll(options));
+        return inAll.call(ClientCalls.pageOfAll(options, Item<ListedKey>::new, Page::new));
     }
 
     /** Counts the keys of all databases. */

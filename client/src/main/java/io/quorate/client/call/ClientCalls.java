@@ -11,7 +11,6 @@ import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
-import io.quorate.client.AllDatabases;
 import io.quorate.client.AtomicResult;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
@@ -19,6 +18,7 @@ import io.quorate.client.CountResult;
 import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
+import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.client.QuorateException;
 import io.quorate.client.ReadOptions;
@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Validates arguments and builds the calls of both the blocking and the asynchronous client. */
@@ -69,9 +70,12 @@ public final class ClientCalls {
         return new RoutedCall<>(routeOf(options.prefix()), call, validatePrefix(options.prefix()));
     }
 
-    public static RoutedCall<AllDatabases.Page> pageOfAll(ListOptions options) {
+    public static <I, P> RoutedCall<P> pageOfAll(
+            ListOptions options,
+            BiFunction<Integer, ListedKey, I> item,
+            BiFunction<List<I>, Optional<String>, P> page) {
         return atAnyWorker(new RetryablePage<>(
-                options, response -> ReadReplies.pageOfAll(response, options.from()), ClientCalls::fail));
+                options, response -> ReadReplies.pageOfAll(response, options.from(), item, page), ClientCalls::fail));
     }
 
     /** Any key serves. With the database, a worker responds only once it knows their numbers. */

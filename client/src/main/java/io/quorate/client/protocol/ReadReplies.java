@@ -15,7 +15,6 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
-import io.quorate.client.AllDatabases;
 import io.quorate.client.CountResult;
 import io.quorate.client.ElementsResult;
 import io.quorate.client.ListedKey;
@@ -136,12 +135,12 @@ public final class ReadReplies {
     }
 
     /** The same for a listing of all databases. */
-    public static Optional<AllDatabases.Page> pageOfAll(WireReply.Response response, Optional<String> start) {
-        return page(
-                response,
-                start,
-                item -> new AllDatabases.Item<>(database(item), listedKey(item)),
-                AllDatabases.Page::new);
+    public static <I, P> Optional<P> pageOfAll(
+            WireReply.Response response,
+            Optional<String> start,
+            BiFunction<Integer, ListedKey, I> item,
+            BiFunction<List<I>, Optional<String>, P> page) {
+        return page(response, start, json -> item.apply(database(json), listedKey(json)), page);
     }
 
     private static <I, P> Optional<P> page(
