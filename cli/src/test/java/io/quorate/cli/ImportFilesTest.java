@@ -241,7 +241,11 @@ class ImportFilesTest {
         assertThat(run("batch", Arrays.copyOf(whole, 30))).isEqualTo(ExitCode.USAGE);
         assertThat(run("import", Arrays.copyOf(whole, whole.length - 4))).isEqualTo(ExitCode.USAGE);
 
-        assertThat(command.errors.toString().lines()).hasSize(3).allMatch(line -> line.contains("file is truncated"));
+        assertThat(command.errors.toString().lines())
+                .hasSize(4)
+                .containsOnlyOnce("The keys went to database 0.")
+                .filteredOn(line -> line.contains("file is truncated"))
+                .hasSize(3);
         assertThat(worker.values).isNotEmpty();
         assertThat(command.printed.toString()).startsWith(worker.values.size() + " written");
     }

@@ -64,13 +64,10 @@ class ImportRedisFilesTest {
             """);
     }
 
-    /** Without {@code --db}, the import of a snapshot would ask the cluster for its REDIS_DATABASE. */
     private int run(String name, String... options) {
-        String databases = name.endsWith(".csv") ? "--prefix-with=" : "--db=0:0";
+
         return command.run(
-                new String[] {"import", directory.resolve(name).toString(), databases, "--controller", worker.address()
-                },
-                options);
+                new String[] {"import", directory.resolve(name).toString(), "--controller", worker.address()}, options);
     }
 
     private void assertImported(String name, String... options) {

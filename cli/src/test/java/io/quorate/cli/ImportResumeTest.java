@@ -137,7 +137,7 @@ class ImportResumeTest {
                 StoringWorker.reject(exchange, 403, "forbidden", "No.");
             } else {
                 StoringWorker.respond(
-                        exchange, 200, "{'items':[{'key':'a','value':'1','revision':'7-41'}],'cursor':'id.c1'}");
+                        exchange, 200, "{'items':[{'db':0,'key':'a','value':'1','revision':'7-41'}],'cursor':'id.c1'}");
             }
         });
         String[] export = {"export", root.resolve("out").toString(), "--resume", "--controller", worker.address()};

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.transfer.admin.StoringWorker;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ImportServerTest {
     @AutoClose
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+
+    @AutoClose
+    private final StoringWorker worker = new StoringWorker();
 
     private final CommandRun command = new CommandRun();
     private final List<Thread> connections = new CopyOnWriteArrayList<>();
@@ -70,7 +74,7 @@ class ImportServerTest {
         };
 
         assertThat(importFrom(restricted, "--dry-run --strict")).isZero();
-        assertThat(command.errors.toString()).contains("{redis:3}h").doesNotContain("{redis:2}");
+        assertThat(command.errors.toString()).contains("would go to database 3.", "h = ");
     }
 
     @Test
@@ -86,7 +90,9 @@ class ImportServerTest {
 
     private int importFrom(Function<List<String>, String> replies, String options) {
         Thread.startVirtualThread(() -> accept(replies));
-        return command.run(new String[] {"import", "redis://127.0.0.1:" + server.getLocalPort()}, options.split(" "));
+        return command.run(
+                new String[] {"import", "redis://127.0.0.1:" + server.getLocalPort(), "--controller", worker.address()},
+                options.split(" "));
     }
 
     private void accept(Function<List<String>, String> replies) {

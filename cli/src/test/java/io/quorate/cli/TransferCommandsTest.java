@@ -25,7 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests, output and exit codes of {@code export}, {@code import} and {@code keys}. */
 class TransferCommandsTest {
-    private static final String LINE = "{\"key\":\"a\",\"value\":\"1\",\"revision\":\"7-41\"}\n";
+    private static final String LINE = "{\"db\":0,\"key\":\"a\",\"value\":\"1\",\"revision\":\"7-41\"}\n";
+
+    private static final List<String> DEFINITIONS = List.of("/functions", "/indexes/definitions");
 
     @TempDir
     Path directory;
@@ -47,7 +49,7 @@ class TransferCommandsTest {
         server.createContext("/map", exchange -> StoringWorker.respond(exchange, 200, StoringWorker.map("c", address)));
         server.createContext("/kv", exchange -> {
             boolean isSnapshot =
-                    status == 200 && exchange.getRequestURI().getQuery().endsWith("cursor=snapshot");
+                    status == 200 && exchange.getRequestURI().getQuery().contains("cursor=snapshot");
             response(exchange, status, isSnapshot ? "{\"items\":[],\"cursor\":\"id.\"}" : page);
         });
         server.createContext(
@@ -60,6 +62,7 @@ class TransferCommandsTest {
                         "{\"items\":[{\"key\":\"a\\n"
                                 + "b\",\"revision\":\"7-1\"},{\"keyBase64\":\"/w==\",\"revision\":\"7-2\"}]}"));
         server.createContext("/batch", exchange -> response(exchange, status, batch));
+        DEFINITIONS.forEach(path -> server.createContext(path, StoringWorker::noDefinitions));
         server.start();
     }
 
@@ -71,7 +74,7 @@ class TransferCommandsTest {
     private void response(HttpExchange exchange, int code, String text) throws IOException {
         String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + request);
-        byte[] body = StoringWorker.notFound(request).orElse(text).getBytes(StandardCharsets.UTF_8);
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(code, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
@@ -85,17 +88,19 @@ class TransferCommandsTest {
     @ValueSource(strings = {"json", "rdb"})
     void anExportThatLacksIndexesOrLibrariesFails(String format) {
         page = "{\"items\":[]}";
-        server.removeContext("/batch");
-        server.createContext("/batch", exchange -> StoringWorker.reject(exchange, 403, "forbidden", "No."));
+        for (String path : DEFINITIONS) {
+            server.removeContext(path);
+            server.createContext(path, exchange -> StoringWorker.reject(exchange, 403, "forbidden", "No."));
+        }
         String file = directory.resolve("f").toString();
-        String prefix = format.equals("json") ? "{redis:1}a" : "";
+        String prefix = format.equals("json") ? "a" : "";
 
-        assertThat(run("export", file, "--format", format, "--prefix", prefix))
+        assertThat(run("export", file, "--format", format, "--db=1", "--prefix", prefix))
                 .as(errors::toString)
                 .isEqualTo(ExitCode.USAGE);
         assertThat(errors.toString())
                 .contains(format.equals("json") ? "indexes are left out" : "libraries are not exported");
-        assertThat(run("export", file, "--format", format, "--prefix", prefix, "--accept-loss"))
+        assertThat(run("export", file, "--format", format, "--db=1", "--prefix", prefix, "--accept-loss"))
                 .isZero();
     }
 
@@ -107,8 +112,8 @@ class TransferCommandsTest {
         assertThat(file).hasContent(LINE);
         assertThat(requests)
                 .containsExactly(
-                        "GET /kv?prefix=a%2Fb&limit=4000&values=true&cursor=snapshot ",
-                        "GET /kv?prefix=a%2Fb&limit=4000&values=true&cursor=id%2E ");
+                        "GET /kv?prefix=a%2Fb&limit=4000&values=true&cursor=snapshot&db=0 ",
+                        "GET /kv?prefix=a%2Fb&limit=4000&values=true&cursor=id%2E&db=0 ");
         assertThat(printed.toString().strip()).isEqualTo("1 keys written to " + file);
 
         printed.getBuffer().setLength(0);
@@ -149,7 +154,7 @@ class TransferCommandsTest {
                 .isZero();
         assertThat(requests)
                 .containsExactly(
-                        "POST /batch {\"atomic\":false,\"items\":[{\"op\":\"put\",\"key\":\"p:a\",\"value\":\"1\","
+                        "POST /batch?db=0 {\"atomic\":false,\"items\":[{\"op\":\"put\",\"key\":\"p:a\",\"value\":\"1\","
                                 + "\"ifNoneMatch\":\"*\"}]}");
         assertThat(printed.toString().strip())
                 .isEqualTo("1 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");

@@ -7,7 +7,6 @@ import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.StoringWorker;
 import io.quorate.transfer.cluster.ClusterReads;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -35,14 +34,14 @@ class UnavailablePartitionTest {
 
     private void rejectUntilReported(HttpExchange exchange) throws IOException {
         if (command.errors.toString().contains(REASON)) {
-            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            exchange.getRequestBody().readAllBytes();
             boolean opensSnapshot =
                     String.valueOf(exchange.getRequestURI().getQuery()).contains("cursor=" + ClusterReads.NEW_SNAPSHOT);
             StoringWorker.respond(
                     exchange,
                     200,
                     exchange.getRequestMethod().equals("POST")
-                            ? StoringWorker.notFound(body).orElse("{'items':[{'status':201,'revision':'7-41'}]}")
+                            ? "{'items':[{'status':201,'revision':'7-41'}]}"
                             : "{'items':[],'count':0,'deleted':0" + (opensSnapshot ? ",'cursor':'opened'}" : "}"));
         } else {
             StoringWorker.reject(exchange, 503, "no-leader", REASON);
@@ -62,6 +61,8 @@ class UnavailablePartitionTest {
         worker.server.removeContext("/batch");
         worker.server.createContext("/batch", this::rejectUntilReported);
         worker.server.createContext("/kv", this::rejectUntilReported);
+        worker.server.createContext("/functions", StoringWorker::noDefinitions);
+        worker.server.createContext("/indexes", StoringWorker::noDefinitions);
         String[] words = line.split(" ", -1);
         words[1] = words[1].replace("FILE", file.toString());
 

@@ -53,7 +53,7 @@ class PointInTimeIT {
                 Jedis redis = connect(cluster, 0)) {
             run(cluster, 0, "database", "limit", "1", "1GiB", "--policy=allkeys-lru");
             redis.configSet("notify-keyspace-events", "Ex");
-            redis.sendCommand(() -> "QUORATE.READONLY".getBytes(StandardCharsets.UTF_8), "{redis:2}", "ON");
+            redis.sendCommand(() -> "QUORATE.READONLY".getBytes(StandardCharsets.UTF_8), "ON", "2", "0");
             redis.select(1);
             redis.rpush("list", Collections.nCopies(3_000, "e".repeat(1_000)).toArray(String[]::new));
             run(cluster, 0, "backup", "start", target);
@@ -62,7 +62,7 @@ class PointInTimeIT {
             redis.configSet("notify-keyspace-events", "");
             run(cluster, 0, "database", "allow-writes");
             run(cluster, 0, "database", "limit", "1", "2MiB");
-            assertThat(run(cluster, 1, "restore", target, at, "--prefix={redis:1}list"))
+            assertThat(run(cluster, 1, "restore", target, at, "--db=1", "--prefix=list"))
                     .contains("Nothing was restored", "above 2.0 MiB", "its limit was 1,024.0 MiB");
             run(cluster, 0, "backup", "stop");
         }

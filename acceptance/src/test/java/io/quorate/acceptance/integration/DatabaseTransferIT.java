@@ -2,172 +2,200 @@ package io.quorate.acceptance.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.redis.Databases;
+import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.api.Limits;
 import io.quorate.platform.failure.ExitCode;
-import io.quorate.test.Quorate;
-import io.quorate.test.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.HostAndPort;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-/** Imports, exports and restores as a Redis client sees them. The tests share a cluster, and use different databases. */
-@Quorate(workers = 1, settings = "ALLOW_FLUSH=yes")
-@SuppressWarnings("NullAway.Init")
+/** The command line finds the keys of Redis clients under their names and numbers, if database 0 is not the sharded one. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("extended")
 class DatabaseTransferIT {
-    private static TestCluster cluster;
+    private static final String KEY_HINT =
+            "Key 'user:42' does not exist in database 16, but it does in database 0. Add --db 0.";
+    private static final String PREFIX_HINT =
+            "No key in database 16 has the prefix 'user:', but some in database 0 do. Add --db 0.";
 
     @AutoClose
-    private final Programs programs = new Programs();
+    private final ClusterUnderTest cluster = ClusterUnderTest.inOneProcess(
+            "database-transfer",
+            "--workers=1",
+            "--replicas=1",
+            "--write-quorum=1",
+            "--partitions=2",
+            "--redis-database=16",
+            "--allow-flush=yes");
 
     @AutoClose
-    private final Jedis redis =
-            new Jedis(HostAndPort.from(cluster.redisAddress("w1").replace("redis://", "")));
+    private final Jedis redis = new Jedis("127.0.0.1", cluster.redisPort("w1"), (int) Programs.TIMEOUT.toMillis());
 
-    @BeforeAll
-    static void share(TestCluster shared) {
-        cluster = shared;
-    }
-
-    private String quorate(String command) throws IOException {
-        return quorate(command, 0);
-    }
-
-    private String quorate(String command, int exitCode) throws IOException {
-        String name = "run" + System.nanoTime();
-        Process process = programs.start(
-                name, Map.of(), Programs.words("quorate " + command + " --controller " + cluster.address("c1")));
-        assertThat(process.onExit()).succeedsWithin(Programs.TIMEOUT);
-        assertThat(process.exitValue()).as(() -> programs.printed(name)).isEqualTo(exitCode);
-        return programs.printed(name);
-    }
-
-    /** Writes the file {@code in}. Single quotes represent double quotes. */
-    private void input(String... lines) throws IOException {
-        Files.writeString(
-                programs.directory.resolve("in"), String.join("\n", lines).replace('\'', '"'));
-    }
-
-    @Test
-    void aPrefixOfTheShardedDatabaseReachesNoOtherDatabase() throws IOException {
-        redis.select(7);
-        redis.set("kept", "v");
-        redis.select(0);
-        redis.set("{tag}a", "v");
-
-        assertThat(quorate("scan { --db 0")).isEqualToIgnoringWhitespace("{tag}a");
-        assertThat(quorate("scan { --db 0 --count")).isEqualToIgnoringWhitespace("1");
-        assertThat(quorate("del-prefix { --yes")).contains("1 keys deleted", "Redis databases");
-        for (String command : List.of(
-                "del-prefix {redis:7} --db 0 --yes",
-                "del {redis:7}kept --db 0",
-                "restore backups --prefix { --overwrite",
-                "mirror --prefix {redis:7 --to http://127.0.0.1:1")) {
-            assertThat(quorate(command, ExitCode.USAGE)).contains("Redis database");
-        }
-        assertSurvivesAFlushOfDatabase0(7, "kept");
+    @BeforeEach
+    void empty() {
         redis.flushAll();
+        redis.select(0);
     }
 
-    private void assertSurvivesAFlushOfDatabase0(int database, String... keys) {
-        redis.select(0);
-        redis.flushDB();
+    private String quorate(int exitCode, String command) {
+        return new CommandRun(command + " --controller " + cluster.address("c1")).awaitExit(exitCode);
+    }
+
+    /** Single quotes represent double quotes. */
+    private static Path input(Path directory, String... lines) throws IOException {
+        return Files.writeString(
+                directory.resolve("in"), String.join("\n", lines).replace('\'', '"'));
+    }
+
+    private Set<String> keys(int database) {
         redis.select(database);
-        assertThat(redis.keys("*")).containsExactlyInAnyOrder(keys);
+        return redis.keys("*");
     }
 
     @Test
-    void anImportWithThePrefixOfADatabaseMarksIt() throws IOException {
-        input("{'key':'a','value':'1'}", "{'key':'q','type':'list','elements':[{'value':'1'}]}");
+    void aMissNamesDatabase0UnlessADatabaseWasGiven(@TempDir Path directory) throws IOException {
+        redis.set("user:42", "Ada");
 
-        assertThat(quorate("import in --prefix-with {redis:1}"))
+        assertThat(quorate(4, "get user:42")).contains(KEY_HINT);
+        assertThat(quorate(4, "expire user:42 1h")).contains(KEY_HINT);
+        assertThat(quorate(0, "del user:42")).contains(KEY_HINT);
+        assertThat(quorate(4, "batch " + input(directory, "{'op':'get','key':'user:42'}")))
+                .contains(KEY_HINT);
+        for (String command : List.of(
+                "scan user:",
+                "scan user: --count",
+                "keys user:",
+                "del-prefix user: --yes",
+                "export --prefix user: " + directory.resolve("out"))) {
+            assertThat(quorate(0, command)).as(command).contains(PREFIX_HINT);
+            assertThat(quorate(0, command + " --db 16")).as(command).doesNotContain("--db");
+        }
+        assertThat(quorate(4, "get user:42 --db 16")).doesNotContain("--db");
+        assertThat(quorate(4, "get user:43")).doesNotContain("--db");
+        assertThat(quorate(0, "get user:42 --db 0")).isEqualToIgnoringWhitespace("Ada");
+    }
+
+    @Test
+    void aCommandReachesOnlyItsDatabase(@TempDir Path directory) throws IOException {
+        redis.set("kept", "v");
+        quorate(0, "put {tag}a v");
+        quorate(0, "put {redis:16}literal v --db 3");
+
+        assertThat(quorate(0, "scan {")).isEqualToIgnoringWhitespace("{tag}a");
+        assertThat(quorate(0, "keys --worker w1 --db 0")).isEqualToIgnoringWhitespace("kept");
+        assertThat(quorate(0, "scan --count")).isEqualToIgnoringWhitespace("1");
+        assertThat(quorate(0, "del-prefix { --yes")).contains("1 keys deleted");
+        for (String command : List.of(
+                "get {redis:16}kept",
+                "del {redis:16}kept --db 16",
+                "del-prefix {redis:16}kept --yes",
+                "keys {redis:16}kept",
+                "map {redis:16}kept",
+                "watch {redis:16}kept",
+                "export --prefix {redis:16}kept " + directory.resolve("out"),
+                "mirror --prefix {redis:16}kept --to " + cluster.address("c1"))) {
+            assertThat(quorate(ExitCode.USAGE, command)).as(command).contains("use 'kept' with --db 0.");
+        }
+        quorate(
+                0,
+                "batch --atomic --db 4 "
+                        + input(directory, "{'op':'add','key':'a','add':1}", "{'op':'add','db':0,'key':'b','add':1}"));
+        assertThat(keys(0)).containsOnly("kept", "b");
+        assertThat(keys(3)).containsOnly("{redis:16}literal");
+        assertThat(keys(4)).containsOnly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--folder=", "--format=rdb "})
+    void anExportKeepsEveryNameInItsDatabase(String format, @TempDir Path directory) {
+        Set<String> names =
+                Set.of("", ".quorate-functions", ".quorate-search-indexes", "db=0", "k".repeat(Limits.MAX_KEY_BYTES));
+        for (int database : List.of(0, 16)) {
+            redis.select(database);
+            for (String name : names) {
+                redis.set(name, "in " + database);
+            }
+        }
+        redis.functionLoadReplace("#!lua name=a\nredis.register_function('one', function() return 1 end)");
+        Path out = directory.resolve("out");
+        assertThat(quorate(0, "export " + format + out)).contains("10 keys");
+        redis.flushAll();
+        redis.functionFlush();
+
+        assertThat(quorate(0, "import " + format.replace("--format=rdb ", "") + out))
+                .contains("10 written", "went to databases 0, 16.", "libraries: 1");
+
+        for (int database : List.of(0, 16)) {
+            assertThat(keys(database).equals(names)).isTrue();
+            assertThat(names.stream().map(redis::get)).containsOnly("in " + database);
+        }
+    }
+
+    @Test
+    void aPartOfADatabaseIsExportedAndImportedElsewhere(@TempDir Path directory) {
+        redis.mset("jobs:1", "v", "other", "v");
+        redis.rpush("jobs:" + "k".repeat(Limits.MAX_KEY_BYTES - 5), "e".repeat(100_000));
+        Path out = directory.resolve("out");
+        quorate(0, "export --db 0 --prefix jobs: " + out);
+        redis.flushAll();
+
+        assertThat(quorate(4, "import --db 2 " + out)).contains("Database 0 also has keys");
+        assertThat(quorate(0, "import --db 0:2 " + out))
                 .contains("2 written", "fencing tokens")
                 .doesNotContain("Warning");
 
-        assertSurvivesAFlushOfDatabase0(1, "a", "q");
+        assertThat(keys(0)).isEmpty();
+        assertThat(keys(2).stream().map(String::length)).containsOnly(6, Limits.MAX_KEY_BYTES);
     }
 
     @Test
-    void anExportOfAPartOfADatabaseIsImportedIntoThatDatabase() throws IOException {
-        redis.select(2);
-        redis.mset("jobs:1", "v", "other", "v");
-        quorate("export out --prefix {redis:2}jobs:");
+    void aDeletedKeyIsFoundAndRestoredInItsDatabase(@TempDir Path backup) {
+        redis.mset("user:42", "Ada", "other", "v");
+        quorate(0, "backup start " + backup);
+        quorate(0, "backup stop");
         redis.flushAll();
 
-        assertThat(quorate("import out --if-absent")).contains("0 skipped").doesNotContain("Warning");
+        assertThat(quorate(4, "history user:42 --from " + backup))
+                .contains("in database 16, but it does in database 0. Add --db 0.");
+        assertThat(quorate(0, "history user:42 --db 0 --from " + backup)).contains("Ada");
+        assertThat(quorate(4, "restore --prefix user: " + backup)).contains("but some in database 0 did. Add --db 0.");
+        assertThat(quorate(4, "restore --prefix { " + backup)).doesNotContain("--db");
+        assertThat(quorate(2, "restore --prefix {redis:16}user: " + backup)).contains("use 'user:' with --db 0.");
+        assertThat(quorate(0, "restore --db 0 --prefix user: " + backup)).contains("1 written", "went to database 0.");
+        assertThat(quorate(0, "restore --db 0 --into-db 5 --prefix-with old: " + backup))
+                .contains("2 written");
 
-        assertSurvivesAFlushOfDatabase0(2, "jobs:1");
+        assertThat(keys(0)).containsOnly("user:42");
+        assertThat(keys(5)).containsOnly("old:user:42", "old:other");
+        assertThat(keys(16)).isEmpty();
     }
 
     @Test
-    void aRestoreMarksADatabaseOnlyIfTheBackupHasItsMarker() throws IOException {
-        redis.select(3);
-        redis.mset("jobs:1", "v", "other", "v");
-        cluster.client().put("{redis:4}jobs:1", "v");
-        String target = programs.directory.resolve("backup").toString();
-        quorate("backup start " + target);
-        Programs.eventually(() -> quorate("backup status --check"));
-        quorate("backup stop");
-        redis.flushAll();
-
-        String restored = quorate("restore " + target + " --prefix {redis:3}jobs:");
-        String unmarked = quorate("restore " + target + " --prefix {redis:4}jobs:");
-
-        redis.select(0);
-        assertThat(redis.keys("{redis:[34]}*")).containsExactly("{redis:4}jobs:1");
-        assertSurvivesAFlushOfDatabase0(3, "jobs:1");
-        assertThat(restored).contains("1 written", "fencing tokens").doesNotContain("Warning");
-        assertThat(unmarked).contains("belong to database 0");
-    }
-
-    @Test
-    void aFailedImportLeavesNoVisibleKey() throws IOException {
+    void aFailedImportLeavesNoVisibleKey(@TempDir Path directory) throws IOException {
         String entries = IntStream.concat(IntStream.rangeClosed(1, 600), IntStream.of(1))
                 .mapToObj(id -> "{'id':'" + id + "-0','fields':[{'field':'f','value':'v'}]}")
                 .collect(Collectors.joining(","));
-        input("{'key':'{redis:8}events','type':'stream','elements':[" + entries + "]}");
+        Path in = input(directory, "{'db':8,'key':'events','type':'stream','elements':[" + entries + "]}");
 
-        assertThat(quorate("import in", 2)).contains("must ascend");
+        assertThat(quorate(2, "import " + in)).contains("must ascend");
 
-        redis.select(8);
-        assertThat(redis.keys("*")).isEmpty();
+        assertThat(keys(8)).isEmpty();
         assertThat(redis.scan("0").getResult()).isEmpty();
         assertThat(redis.dbSize()).isZero();
         assertThat(redis.randomKey()).isNull();
         assertThat(redis.eval("return #redis.call('KEYS', '*')")).isEqualTo(0L);
-    }
-
-    @Test
-    void anImportNeverHidesKeysOfDatabase0() throws IOException {
-        redis.set("{redis:5}own", "v");
-        input(
-                "{'key':'{redis:5}','value':'Redis database','contentType':'" + Databases.MARKER.contentType() + "'}",
-                "{'key':'{redis:5}a','value':'1'}",
-                "{'key':'{redis:6}a','value':'1'}");
-
-        String printed = quorate("import in");
-
-        assertThat(redis.keys("{redis:[56]}*")).containsExactlyInAnyOrder("{redis:5}own", "{redis:5}a", "{redis:6}a");
-        assertThat(printed).contains("database 5 was not marked", "not the marker of Redis database 6");
-    }
-
-    @Test
-    void anImportDoesNotReplaceAMarkerWithAnOrdinaryValue() throws IOException {
-        redis.select(7);
-        redis.set("a", "1");
-        input("{'key':'{redis:7}','value':'ordinary'}");
-
-        assertThat(quorate("import in", 2)).contains("would replace the marker");
-
-        assertSurvivesAFlushOfDatabase0(7, "a");
     }
 }

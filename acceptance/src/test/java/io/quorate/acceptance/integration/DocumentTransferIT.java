@@ -66,7 +66,7 @@ class DocumentTransferIT {
     private void copyPartsOfTheIndexes(ClusterUnderTest source, ClusterUnderTest target, Path directory)
             throws IOException {
         call(target, "FLUSHALL; SELECT 1; FT.CREATE books SCHEMA other TAG");
-        String restore = "restore " + directory.resolve("backup") + " --prefix {redis:1}book:";
+        String restore = "restore " + directory.resolve("backup") + " --db 1 --prefix book:";
         assertThat(run(target, restore)).contains("'books' is not copied: the target has another");
         assertThat(run(target, restore + " --prefix-with old/")).contains("'books' are not copied");
         assertThat(run(target, restore + " --overwrite")).contains("Replacing the search index 'books'");
@@ -82,7 +82,7 @@ class DocumentTransferIT {
         run(target, restore + "none", 4);
 
         call(target, "FLUSHALL");
-        run(source, "export --prefix {redis:1}book:none --folder " + directory.resolve("books"));
+        run(source, "export --db 1 --prefix book:none --folder " + directory.resolve("books"));
         run(target, "import --folder " + directory.resolve("books"));
         assertThat(call(target, "SELECT 1; FT._LIST")).contains("books").doesNotContain("users");
     }

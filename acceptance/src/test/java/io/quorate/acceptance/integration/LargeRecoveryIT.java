@@ -95,7 +95,7 @@ class LargeRecoveryIT {
                         "large-copy", "--workers=1", "--replicas=1", "--write-quorum=1", "--partitions=1");
                 QuorateClient client =
                         QuorateClient.builder().address(cluster.address("c1")).build();
-                Watch watch = client.watch(WatchOptions.of("{redis:1}key"))) {
+                Watch watch = client.database(1).watch(WatchOptions.of("key"))) {
             programs.start("mirror", Map.of(), quorate(cluster, "mirror --to " + copy.address("c1")));
             cluster.putEventually("w1", "first", "value");
             await().atMost(TIMEOUT).until(() -> copy.read("w1", "first").isSuccess());

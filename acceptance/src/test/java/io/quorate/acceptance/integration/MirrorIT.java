@@ -12,10 +12,8 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.client.CountResult;
 import io.quorate.client.ElementsResult;
-import io.quorate.client.ListOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
-import io.quorate.core.redis.Databases;
 import io.quorate.test.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,7 +63,7 @@ class MirrorIT {
             assertThat(programs.run(Programs.words(mirror + " --once"))).contains("up to date");
             assertThat(Programs.content(a)).hasSize(8).isEqualTo(wanted).isEqualTo(Programs.content(b));
 
-            assertMarkersAreCopiedWithAPrefix(a, b, programs, mirror);
+            assertOnlyTheChosenDatabaseIsCopied(a, b, programs, mirror);
             assertLargeStringsAreCopiedBothWays(a, b, programs, mirror);
             assertCollectionsAreCopiedOnlyOneWay(a, b, programs, mirror);
 
@@ -78,25 +76,19 @@ class MirrorIT {
         }
     }
 
-    /** Database 1 is marked in the second cluster, 2 in neither, and 3 would hide a key of the destination. */
-    private static void assertMarkersAreCopiedWithAPrefix(
+    private static void assertOnlyTheChosenDatabaseIsCopied(
             QuorateClient a, QuorateClient b, Programs programs, String bothWays) throws IOException {
-        b.put(Databases.prefix(1), Databases.MARKER);
-        b.put("{redis:1}jobs:1", "v");
-        a.put("{redis:2}jobs:1", "v");
-        a.put(Databases.prefix(3), Databases.MARKER);
-        a.put("{redis:3}jobs:1", "v");
-        b.put("{redis:3}own", "v");
-        String command = bothWays + " --once --prefix {redis:%d}jobs: --state db%<d";
+        b.database(1).put("jobs:1", "v");
+        b.database(1).put("other", "v");
+        a.database(2).put("jobs:1", "v");
+        a.put("{tag}", "v");
 
-        assertThat(programs.run(Programs.words(command.formatted(1)))).doesNotContain("Warning");
-        assertThat(programs.run(Programs.words(command.formatted(2)))).doesNotContain("Warning");
-        assertThat(programs.run(Programs.words(command.formatted(3)))).contains("database 3 was not marked");
+        programs.run(Programs.words(bothWays + " --once --db 1 --prefix jobs: --state db1"));
+        programs.run(Programs.words(bothWays + " --once --prefix { --state sharded"));
 
-        assertThat(Programs.content(a).get(Databases.prefix(1))).first().isEqualTo(Databases.MARKER);
-        assertThat(b.list(ListOptions.of("{redis:")).stream()
-                        .map(each -> each.key().toString()))
-                .containsExactly("{redis:1}", "{redis:1}jobs:1", "{redis:2}jobs:1", "{redis:3}jobs:1", "{redis:3}own");
+        assertThat(Programs.content(a.database(1))).containsOnlyKeys(Bytes.utf8("jobs:1"));
+        assertThat(Programs.content(b.database(2))).isEmpty();
+        assertThat(b.get("{tag}")).isInstanceOf(ReadResult.Found.class);
     }
 
     private static void assertLargeStringsAreCopiedBothWays(
@@ -132,7 +124,7 @@ class MirrorIT {
         }
         Process refusing = programs.start("refusing", Map.of(), Programs.words(bothWays + " --once"));
         assertThat(refusing.onExit().join().exitValue()).isEqualTo(2);
-        assertThat(programs.printed("refusing")).contains("two-way mirror cannot", "The key is queue");
+        assertThat(programs.printed("refusing")).contains("two-way mirror cannot", "The key is 'queue' in database 0");
 
         a.delete(key);
         Programs.eventually(() -> assertThat(b.count(key)).isEqualTo(new CountResult.Counted(0)));

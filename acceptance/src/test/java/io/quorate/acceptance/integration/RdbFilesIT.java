@@ -44,7 +44,7 @@ class RdbFilesIT {
           c('XDEL', size .. 4, 2)
         end
         c('SELECT', 3) c('SET', 'in', 3)
-        c('SELECT', 16) c('SADD', 'in', 16) c('SET', '{redis:9}unmarked', 1)
+        c('SELECT', 16) c('SADD', 'in', 16) c('SET', '', 1)
         """;
 
     /** The digest covers the databases, keys and values. */
@@ -102,7 +102,7 @@ class RdbFilesIT {
         try (RedisConnection loaded = load("out.rdb")) {
             assertThat(contents(loaded)).isEqualTo(expected);
         }
-        assertThat(quorate("import in.rdb --db 16:0,3:4 --if-absent", 0))
+        assertThat(quorate("import in.rdb --db 16,3:4 --if-absent", 0))
                 .contains("1 written", "2 existing", "Database 0 also has keys");
         quorate("export part.rdb --format rdb --db 4:0", 0);
         try (RedisConnection loaded = load("part.rdb")) {

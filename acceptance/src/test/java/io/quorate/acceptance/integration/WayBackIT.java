@@ -149,11 +149,14 @@ class WayBackIT {
 
         CLUSTER.losePower();
         CLUSTER.startAgain();
-        assertThat(run(9, "put {redis:1}a 1" + CONTROLLER))
+        assertThat(run(9, "put a 1 --db 1" + CONTROLLER))
                 .contains("allow-writes")
                 .doesNotContain("role");
         for (String key : List.of("a", "b", "c")) {
-            assertThat(call(QUORATE, "MSET " + key + " 1 {redis:1}a 1")).contains("read-only");
+            String batch =
+                    "{'op':'put','key':'%s','value':'1'}{'op':'put','db':1,'key':'a','value':'1'}".formatted(key);
+            Path file = Files.writeString(programs.directory.resolve("batch"), batch.replace('\'', '"'));
+            assertThat(run(9, "batch --atomic " + file + CONTROLLER)).contains("read-only");
         }
         assertThat(call(QUORATE, "MSETNX a 1 b 1 c 1")).isEqualTo(":1\r\n");
         run(0, "database allow-writes 1" + CONTROLLER);
@@ -194,7 +197,7 @@ class WayBackIT {
         Path password = Files.writeString(Files.createTempFile(programs.directory, "password", ""), "a-long-password");
         Path credentials = Files.writeString(
                 Files.createTempFile(programs.directory, "credentials", ""), "user=app\npassword=a-long-password\n");
-        run(0, "role set app write:{redis:1}" + CONTROLLER);
+        run(0, "role set app write-db:1" + CONTROLLER);
         run(0, "user set app --role app --password-file " + password + CONTROLLER);
         run(0, "config set security optional" + CONTROLLER);
         try (RedisConnection client = new RedisConnection(QUORATE)) {
@@ -206,7 +209,7 @@ class WayBackIT {
             assertThat(follow.onExit()).succeedsWithin(Programs.TIMEOUT);
             assertThat(programs.printed(follower)).contains("NOPERM");
 
-            run(0, "role set app write:{redis:1} read:.quorate-functions" + CONTROLLER);
+            run(0, "role set app write-db:1 read-functions" + CONTROLLER);
             call(QUORATE, "SELECT 1; SET a 1");
             follow(options);
             run(0, "migrate cutover --timeout 1m" + state);
@@ -273,7 +276,7 @@ class WayBackIT {
                     "mirror", Map.of(), Programs.words("quorate mirror --to " + other.address("c1") + CONTROLLER));
             await().atMost(Programs.TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
                 call(QUORATE, "SELECT 1; LMOVE a a LEFT RIGHT");
-                return other.client().elements(Bytes.utf8("{redis:1}a"), Optional.empty(), 1)
+                return other.client().database(1).elements(Bytes.utf8("a"), Optional.empty(), 1)
                                 instanceof ElementsResult.Page page
                         && page.summary().length() == 60_000;
             });

@@ -183,15 +183,15 @@ class CollectionReadsIT {
         redis.select(1);
         List<String> values = fill("jobs", 10_001);
         redis.select(0);
-        assertThat(quorate("get", "{redis:1}jobs")).isEqualTo(values);
-        assertThat(quorate("get", "{redis:1}jobs", "-o", "json"))
+        assertThat(quorate("get", "--db=1", "jobs")).isEqualTo(values);
+        assertThat(quorate("get", "--db=1", "jobs", "-o", "json"))
                 .hasSize(2)
                 .last()
                 .asString()
                 .contains("\"length\":10001", "\"elements\":[{\"value\":\"job 10000\"}]");
-        assertThat(quorate("keys", "{redis:1}j", "-o", "json"))
-                .containsExactly("{\"key\":\"{redis:1}jobs\",\"collection\":{\"type\":\"list\",\"length\":10001}}");
-        assertThat(quorate("scan", "{redis:1}j")).containsExactly("{redis:1}jobs");
+        assertThat(quorate("keys", "--db=1", "j", "-o", "json"))
+                .containsExactly("{\"key\":\"jobs\",\"collection\":{\"type\":\"list\",\"length\":10001}}");
+        assertThat(quorate("scan", "--db=1", "j")).containsExactly("jobs");
     }
 
     private List<String> quorate(String... arguments) {

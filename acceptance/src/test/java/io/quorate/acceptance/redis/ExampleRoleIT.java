@@ -110,7 +110,7 @@ class ExampleRoleIT {
         Path credentials = Files.writeString(
                 Files.createTempFile(DIRECTORY, "shop", ""), "user=shop\npassword=" + PASSWORD + "\n");
         Path file = DIRECTORY.resolve("shop.ndjson");
-        succeed("role set shop write:{redis:1}book:");
+        succeed("role set shop write-db:1:book:");
         succeed("user set shop --role shop", "--password-file=" + DIRECTORY.resolve("password"));
         String create =
                 "redis-cli --tls --cacert %s/ca.crt -p %d --user shop -a %s -n 1 FT.CREATE books PREFIX 1 book: SCHEMA t TAG"
@@ -120,9 +120,9 @@ class ExampleRoleIT {
                         () -> assertThat(ExternalPrograms.execute(new ProcessBuilder(create.split(" ")), TIMEOUT))
                                 .contains("OK"));
 
-        succeed("export --prefix {redis:1}book:", file.toString(), "--credentials=" + credentials);
+        succeed("export --db 1 --prefix book:", file.toString(), "--credentials=" + credentials);
 
-        assertThat(file).content().contains(".quorate-search-indexes");
+        assertThat(file).content().contains("{\"db\":1,\"indexesBase64\"");
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
-import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.CountResult;
 import io.quorate.client.ElementsResult;
@@ -58,19 +57,12 @@ public final class KeyCalls {
         };
     }
 
-    public static List<BatchItemResult> batch(
-            QuorateClient client, List<BatchItem> items, Optional<String> idempotencyKey)
-            throws RequestFailedException {
-        return rejectingInvalidArguments(
-                () -> idempotencyKey.isPresent() ? client.batch(items, idempotencyKey.get()) : client.batch(items));
+    public static List<BatchItemResult> batch(Supplier<List<BatchItemResult>> call) throws RequestFailedException {
+        return rejectingInvalidArguments(call);
     }
 
-    public static CommitResult.Applied commit(
-            QuorateClient client, List<Command> commands, Optional<String> idempotencyKey)
-            throws RequestFailedException {
-        WriteOptions options = WriteOptions.defaults()
-                .idempotencyKey(idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
-        CommitResult result = rejectingInvalidArguments(() -> client.commit(commands, options));
+    public static CommitResult.Applied commit(Supplier<CommitResult> call) throws RequestFailedException {
+        CommitResult result = rejectingInvalidArguments(call);
         return switch (result) {
             case CommitResult.Applied applied -> applied;
             case CommitResult.ConditionFailed(int item, Revision _) ->

@@ -1,7 +1,6 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.KeyedRecord;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
@@ -10,14 +9,14 @@ import io.quorate.api.Record;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
-import io.quorate.client.ListOptions;
-import io.quorate.client.ListedKey;
-import io.quorate.client.PageResult;
 import io.quorate.core.access.Caller;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
@@ -35,27 +34,35 @@ import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.WholeKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Reads the cluster through the node's own worker, without a socket or a user. All decoding stays off the event loop. */
+/** Reads the cluster through the node's own worker, without a socket or a user. Its scope is always all databases. All decoding stays off the event loop. */
 final class NodeReads implements ClusterReads {
     /** The gateway retries across a failover for this long. */
     private static final long TIMEOUT_MILLIS = 20_000;
 
     private final SnapshotLink.Loop loop;
     private final Partitioning partitioning;
+    private final Numbering numbering;
     private final SaveLimits limits;
     private final Path spoolDirectory;
 
-    NodeReads(SnapshotLink.Loop loop, Partitioning partitioning, SaveLimits limits, Path spoolDirectory) {
+    NodeReads(
+            SnapshotLink.Loop loop,
+            Partitioning partitioning,
+            Numbering numbering,
+            SaveLimits limits,
+            Path spoolDirectory) {
         this.loop = loop;
         this.partitioning = partitioning;
+        this.numbering = numbering;
         this.limits = limits;
         this.spoolDirectory = spoolDirectory;
     }
@@ -68,7 +75,27 @@ final class NodeReads implements ClusterReads {
     }
 
     @Override
-    public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
+    public Numbering numbering() {
+        return numbering;
+    }
+
+    @Override
+    public Optional<Record> libraries() throws RequestFailedException {
+        return read(List.of(InternalRecord.FUNCTIONS.in(Database.SHARDED))).getFirst();
+    }
+
+    @Override
+    public Map<Database, Bytes> indexes(KeyPrefix scope) throws RequestFailedException {
+        List<Bytes> keys =
+                Database.UNSHARDED.stream().map(InternalRecord.INDEXES::in).toList();
+        Iterator<Optional<Record>> records = read(keys).iterator();
+        Map<Database, Bytes> found = new TreeMap<>();
+        keys.forEach(key -> records.next()
+                .ifPresent(record -> found.put(Database.of(key), record.value().bytes())));
+        return found;
+    }
+
+    private List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
         List<CompletableFuture<ClientReply>> replies = keys.stream()
                 .map(key -> send(new ClientRequest.Read(ReadRequest.linearizable(key))))
                 .toList();
@@ -86,17 +113,16 @@ final class NodeReads implements ClusterReads {
     }
 
     @Override
-    public PageResult.Page list(ListOptions options) throws RequestFailedException {
+    public Page list(KeyPrefix scope, String position, int limit) throws RequestFailedException {
         limits.beforeRead(0);
-        Cursors.Snapshot cursor = Cursors.Snapshot.of(options.from());
+        Cursors.Snapshot cursor = Cursors.Snapshot.of(Optional.of(position));
         if (cursor.isNew()) {
-            return takeSnapshot(options.prefix());
+            return takeSnapshot(scope.stored());
         }
         Bytes from = Cursors.next(cursor.position());
-        // Only one partition has the rest of a Redis database, and it is asked for whole pages.
-        int database = options.prefix().isEmpty() ? Databases.of(from) : 0;
-        Bytes prefix = database == 0 ? options.prefix() : Databases.prefix(database);
-        MergedScan scan = new MergedScan(partitioning, prefix, from, options.pageSize(), ScanDetail.VALUES);
+        // Only one partition has the rest of an unsharded database, and it is asked for whole pages.
+        Database database = Database.of(from);
+        MergedScan scan = new MergedScan(partitioning, database.prefix(), from, limit, ScanDetail.VALUES);
         while (!scan.isFinished()) {
             List<ScanRequest> requests = scan.nextRequests();
             List<CompletableFuture<ClientReply>> replies = requests.stream()
@@ -110,13 +136,11 @@ final class NodeReads implements ClusterReads {
             }
         }
         throwIfFailed(scan);
-        Optional<Bytes> next = database == 0 ? scan.next() : scan.next().or(() -> Optional.of(Databases.end(database)));
-        return new PageResult.Page(
-                scan.records().stream().map(NodeReads::listed).toList(),
-                next.map(Cursors::ofNext).map(cursor::at));
+        Optional<Bytes> next = database.isSharded() ? scan.next() : scan.next().or(() -> Optional.of(database.end()));
+        return new Page(scan.records(), next.map(Cursors::ofNext).map(cursor::at));
     }
 
-    private PageResult.Page takeSnapshot(Bytes prefix) throws RequestFailedException {
+    private Page takeSnapshot(Bytes prefix) throws RequestFailedException {
         CompletableFuture<Map.Entry<Cursors.Snapshot, MergedScan>> end = new CompletableFuture<>();
         var snapshot = new AtomicSnapshot(new Host(end), partitioning);
         loop.executor()
@@ -125,7 +149,7 @@ final class NodeReads implements ClusterReads {
         try {
             Map.Entry<Cursors.Snapshot, MergedScan> result = limits.await(end);
             throwIfFailed(result.getValue());
-            return new PageResult.Page(List.of(), Optional.of(result.getKey().at("")));
+            return new Page(List.of(), Optional.of(result.getKey().at("")));
         } finally {
             end.cancel(false);
         }
@@ -164,17 +188,6 @@ final class NodeReads implements ClusterReads {
         if (scan.failure().orElse(null) instanceof ScanOutcome.NotServed(Problem problem, String detail)) {
             throw RequestFailedException.notApplied(problem, detail);
         }
-    }
-
-    private static ListedKey listed(KeyedRecord each) {
-        Record record = each.record();
-        return new ListedKey(
-                each.key(),
-                Optional.of(record.value()),
-                record.revision(),
-                record.expiresMillis() == Record.NEVER
-                        ? OptionalLong.empty()
-                        : OptionalLong.of(record.expiresMillis()));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.quorate.node.snapshot;
 
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.redis.rdb.RdbFormat;
@@ -33,7 +35,7 @@ final class SnapshotWriter {
     private static final int MAX_EXPORTS = 8;
 
     /** What the node's worker knows of its cluster. */
-    record Cluster(ClusterMap map, int redisDatabase) {}
+    record Cluster(ClusterMap map, Numbering numbering) {}
 
     final Path temporary;
     private final SnapshotLink link;
@@ -55,7 +57,7 @@ final class SnapshotWriter {
         SnapshotLink.Loop loop = loop();
         Optional<Cluster> known = limits.await(CompletableFuture.supplyAsync(
                 () -> Optional.of(new Cluster(
-                                loop.service().map(), loop.config().get().database()))
+                                loop.service().map(), loop.config().get().numbering()))
                         .filter(cluster ->
                                 cluster.map().partitions() > 0 && loop.service().knowsRedisConfig()),
                 loop.executor()));
@@ -73,13 +75,12 @@ final class SnapshotWriter {
             // A worker whose disk is full may never reply.
             limits.beforeRead(0);
             Cluster cluster = cluster(limits);
-            ClusterReads reads =
-                    new NodeReads(loop(), cluster.map().partitioning(), limits, temporary.resolveSibling(""));
-            DatabaseMapping mapping =
-                    DatabaseMapping.of(Optional.empty(), false).in(cluster.redisDatabase(), true);
-            try (RdbTarget target = new RdbTarget(temporary, format, mapping, reads, new Warnings(log::warn))) {
+            ClusterReads reads = new NodeReads(
+                    loop(), cluster.map().partitioning(), cluster.numbering(), limits, temporary.resolveSibling(""));
+            try (RdbTarget target =
+                    new RdbTarget(temporary, format, DatabaseMapping.ALL, reads, new Warnings(log::warn))) {
                 if (isFunctionsOnly) {
-                    target.open("", false);
+                    target.open(KeyPrefix.ALL, false);
                     target.finish();
                 } else {
                     export(reads, target, progress);
@@ -97,7 +98,8 @@ final class SnapshotWriter {
             throws IOException, CommandFailedException {
         for (int exports = 1; ; exports++) {
             try {
-                new Exporter(reads, RedisPort.NONE, "", target, progress, new Warnings(log::warn)).run("", false);
+                new Exporter(reads, RedisPort.NONE, KeyPrefix.ALL, target, progress, new Warnings(log::warn))
+                        .run("", false);
                 return;
             } catch (RequestFailedException failure) {
                 if (exports == MAX_EXPORTS || !failure.is(Problem.POSITION_GONE)) {

@@ -1,9 +1,9 @@
 package io.quorate.resp.command;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Limits;
 import io.quorate.core.activity.MigrationState;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -33,8 +33,8 @@ final class MigrationCommands {
         CommandSpec<LeaderCommand> settle =
                 CommandFamily.KEY.writes("QUORATE.SETTLE", 1, "", atLeader).withKeys(0, 0, 0);
         return List.of(
-                ofPartition(CommandFamily.KEY.reads(CopyCommandsV1.CHANGES, 3, "", atLeader)),
-                ofPartition(CommandFamily.KEY.writes(CopyCommandsV1.READ_ONLY, -3, "", atLeader)),
+                changes(atLeader),
+                readOnly(atLeader),
                 JsonCommands.REPLAY.withHandler((arguments, client) -> {
                     if (!client.isLoader()) {
                         throw Errors.unknownCommand(arguments);
@@ -54,28 +54,48 @@ final class MigrationCommands {
                 CommandFamily.SERVER.keyless("QUORATE.REPORT", 5, "", MigrationCommands::report));
     }
 
-    private static CommandSpec<Preparation> ofPartition(CommandSpec<LeaderCommand> spec) {
-        return spec.withHandler((arguments, client) -> {
-            List<Bytes> words = new ArrayList<>(List.of(Bytes.utf8(spec.name())));
-            for (int at = 1; at < arguments.count(); at++) {
-                words.add(at == 2 ? arguments.at(at) : storedKey(arguments, at, client, spec.mayWrite()));
-            }
-            List<String> modes = List.of("ON", "OFF", CopyCommandsV1.NO_WAIT);
-            if (spec.mayWrite() && (!modes.contains(arguments.keyword(2)) || arguments.count() > 2 + Database.COUNT)) {
+    /** {@code QUORATE.CHANGES database tag revision}. */
+    private static CommandSpec<Preparation> changes(LeaderCommand atLeader) {
+        CommandSpec<LeaderCommand> spec = CommandFamily.KEY.reads(CopyCommandsV1.CHANGES, -3, "", atLeader);
+        return spec.withKeys(0, 0, 0).withHandler((arguments, client) -> {
+            if (arguments.count() != 4) {
                 throw Errors.syntax();
             }
+            List<Bytes> words = List.of(Bytes.utf8(spec.name()), part(arguments, 1, client, false), arguments.at(3));
             return new Prepared.Keyed(spec, new Arguments(words), Optional.empty());
         });
     }
 
-    private static Bytes storedKey(Arguments arguments, int at, ClientState client, boolean writes)
-            throws CommandException {
-        Bytes key = client.database().storedPrefix(arguments.at(at));
-        if (key.isEmpty() || key.length() > Limits.MAX_KEY_BYTES) {
+    /** {@code QUORATE.READONLY ON|OFF|NOWAIT database tag [database tag ...]}. */
+    private static CommandSpec<Preparation> readOnly(LeaderCommand atLeader) {
+        CommandSpec<LeaderCommand> spec = CommandFamily.KEY.writes(CopyCommandsV1.READ_ONLY, -3, "", atLeader);
+        return spec.withKeys(0, 0, 0).withHandler((arguments, client) -> {
+            if (!List.of("ON", "OFF", CopyCommandsV1.NO_WAIT).contains(arguments.keyword(1))
+                    || arguments.count() % 2 != 0
+                    || arguments.count() > 2 + 2 * Database.COUNT) {
+                throw Errors.syntax();
+            }
+            List<Bytes> words = new ArrayList<>(List.of(Bytes.utf8(spec.name())));
+            for (int at = 2; at < arguments.count(); at += 2) {
+                words.add(part(arguments, at, client, true));
+            }
+            words.add(2, arguments.at(1));
+            return new Prepared.Keyed(spec, new Arguments(words), Optional.empty());
+        });
+    }
+
+    /**
+     * Returns the stored key for the number of a database and a hash tag, which selects one of its partitions. Only a batch of the
+     * sharded database can carry it.
+     */
+    private static Bytes part(Arguments arguments, int at, ClientState client, boolean writes) throws CommandException {
+        long number = arguments.integer(at);
+        if (!Numbering.isValid(number) || !client.database().isSharded()) {
             throw Errors.syntax();
         }
-        require(arguments, client, Database.of(key), writes);
-        return key;
+        Database database = client.settings().numbering().database((int) number);
+        require(arguments, client, database, writes);
+        return database.stored(Bytes.utf8(Long.toString(arguments.integer(at + 1))));
     }
 
     /** {@code QUORATE.REPORT direction phase lagMillis keys}. */

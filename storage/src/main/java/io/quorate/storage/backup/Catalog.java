@@ -6,7 +6,9 @@ import io.quorate.core.backup.BackupFile.Increment;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.EntryRange;
+import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.Numbering;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,6 +148,15 @@ public final class Catalog {
     /** See {@link Archive#redisConfig}. */
     public Optional<RedisConfig> latestRedisConfig() {
         return archive.redisConfig();
+    }
+
+    /** Returns the numbers of the databases. An earlier release did not always record them in a restore point. */
+    public Numbering numbering(RestorePoint point) {
+        return point.redis()
+                .filter(then -> then.database() != 0)
+                .or(this::latestRedisConfig)
+                .orElse(RedisConfig.NONE)
+                .numbering();
     }
 
     /** Returns one message for each file found corrupt or missing. */

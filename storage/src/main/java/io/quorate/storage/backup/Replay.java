@@ -4,11 +4,15 @@ import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Record;
+import io.quorate.api.Value;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.EntryRange;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.collection.CompactSize;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
@@ -17,9 +21,6 @@ import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
 import io.quorate.core.log.StagedParts;
 import io.quorate.core.log.SystemKeys;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.StagingKeys;
 import io.quorate.core.replica.state.OpenTransactions;
 import io.quorate.core.wire.EntryCodecV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
@@ -27,7 +28,6 @@ import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.storage.backup.ChangeSorter.Item;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -137,12 +137,8 @@ public final class Replay implements AutoCloseable {
     }
 
     private final Archive archive;
-    private final Bytes prefix;
-
-    /** The key of the marker of the Redis database that contains the prefix; empty for database 0. */
-    private final Bytes markerKey;
-
-    private final List<KeyedRecord> indexes = new ArrayList<>();
+    private final KeyPrefix scope;
+    private final Map<Database, Bytes> indexes = new TreeMap<>();
     private final SortedMap<Integer, Partition> partitions = new TreeMap<>();
     private final Partitioning partitioning;
     private final Changes keys;
@@ -150,14 +146,12 @@ public final class Replay implements AutoCloseable {
     private final PageFile pageFile;
     private final OpenTransactions transactions = new OpenTransactions();
     private int partitionInFile = -1;
-    private Optional<KeyedRecord> libraries = Optional.empty();
-    private boolean hasMarker;
+    private Optional<Bytes> libraries = Optional.empty();
 
     /** @param scratch a directory with space for the changes since the full backups, and for one partition's pages */
-    public Replay(Catalog catalog, RestorePoint point, Collection<Integer> selected, Bytes prefix, Path scratch) {
+    public Replay(Catalog catalog, RestorePoint point, Collection<Integer> selected, KeyPrefix scope, Path scratch) {
         this.archive = catalog.archive;
-        this.prefix = prefix;
-        this.markerKey = Databases.prefix(Databases.of(prefix));
+        this.scope = scope;
         this.partitioning = point.partitioning();
         this.keys = new Changes(Space.KEYS, scratch);
         this.pages = new Changes(Space.PAGES, scratch);
@@ -184,12 +178,12 @@ public final class Replay implements AutoCloseable {
     }
 
     /** Replays all partitions, sorting in the system's temporary directory. */
-    public static Replay ofAll(Catalog catalog, RestorePoint point, Bytes prefix) {
+    public static Replay ofAll(Catalog catalog, RestorePoint point, KeyPrefix scope) {
         return new Replay(
                 catalog,
                 point,
                 IntStream.range(0, point.positions().size()).boxed().toList(),
-                prefix,
+                scope,
                 Path.of(System.getProperty("java.io.tmpdir")));
     }
 
@@ -297,8 +291,7 @@ public final class Replay implements AutoCloseable {
             case Change.DeletePage(Bytes key) -> pages.sorter.add(new Item(number, key, index, Bytes.EMPTY));
             default ->
                 change.clientKey()
-                        .filter(key ->
-                                key.startsWith(prefix) || key.equals(markerKey) || ReservedKeys.holdsIndexes(0, key))
+                        .filter(key -> scope.covers(key) || InternalRecord.INDEXES.is(key))
                         .ifPresent(key -> keys.sorter.add(new Item(
                                 number,
                                 key,
@@ -360,36 +353,34 @@ public final class Replay implements AutoCloseable {
                 .iterator();
     }
 
-    /** Whether a listing of the prefix has the record. Remembers indexes, and the marker, which precedes the keys of its database. */
+    /** Whether a record is a client's key of the scope. Remembers the definitions. */
     private boolean select(KeyRecord each) {
-        hasMarker |= each.key().equals(markerKey)
-                && Databases.isMarker(markerKey, each.record().value());
-        if (ReservedKeys.holdsIndexes(0, each.key())) {
-            indexes.add(new KeyedRecord(each.key(), each.record()));
-        } else if (prefix.isEmpty() && each.key().equals(ReservedKeys.FUNCTIONS)) {
-            libraries = Optional.of(new KeyedRecord(each.key(), each.record()));
+        Bytes key = each.key();
+        Value value = each.record().value();
+        if (InternalRecord.INDEXES.is(key)
+                && (scope.spansDatabases() || scope.database().equals(Database.of(key)))) {
+            indexes.put(Database.of(key), value.bytes());
+        } else if (InternalRecord.FUNCTIONS.is(key) && scope.spansDatabases()) {
+            libraries = Optional.of(value.bytes());
         }
-        return each.key().startsWith(prefix)
-                && !ReservedKeys.matches(each.key())
-                && !StagingKeys.isUpload(each.key(), each.record());
+        // Release 0.6.0 let clients store a value in the place of a marker. That is the empty key.
+        return InternalRecord.MARKER.is(key)
+                ? scope.covers(key) && !InternalRecord.isMarker(key, value)
+                : scope.contains(key);
     }
 
-    /** Returns the key with the libraries of functions, if the prefix is empty. Valid once {@link #records} has ended. */
-    public Optional<KeyedRecord> libraries() {
+    public KeyPrefix scope() {
+        return scope;
+    }
+
+    /** Returns the dump of the libraries of functions, if the scope has all databases. Valid once {@link #records} has ended. */
+    public Optional<Bytes> libraries() {
         return libraries;
     }
 
-    /** Returns the keys with the definitions of search indexes, whatever the prefix. Valid once {@link #records} has ended. */
-    public List<KeyedRecord> indexes() {
+    /** Returns the encoded definitions of search indexes in the databases of the scope. Valid once {@link #records} has ended. */
+    public Map<Database, Bytes> indexes() {
         return indexes;
-    }
-
-    /**
-     * Whether the prefix lies within this Redis database, and the database had its marker. Valid once {@link #records}
-     * has returned a key.
-     */
-    public boolean isMarked(int database) {
-        return hasMarker && database == Databases.of(prefix);
     }
 
     /**

@@ -13,6 +13,7 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.Space;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.storage.ChunkedSnapshotSource;
@@ -61,7 +62,7 @@ class BackupFaultsTest {
     private void assertRestores(Catalog catalog, RestorePoint point) {
         List<KeyedRecord> restored = catalog.retryingWithoutLostFiles(() -> {
             List<KeyedRecord> records = new ArrayList<>();
-            try (Replay replay = Replay.ofAll(catalog, point, Bytes.EMPTY)) {
+            try (Replay replay = Replay.ofAll(catalog, point, KeyPrefix.ALL)) {
                 replay.records().forEachRemaining(records::add);
             }
             return records;

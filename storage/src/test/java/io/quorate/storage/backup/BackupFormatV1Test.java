@@ -8,6 +8,7 @@ import io.quorate.api.Partitioner;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.key.KeyPrefix;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class BackupFormatV1Test {
 
     private static List<String> restored(Catalog catalog, RestorePoints.Restorable point) {
         List<String> keys = new ArrayList<>();
-        try (Replay replay = Replay.ofAll(catalog, point.point(), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(catalog, point.point(), KeyPrefix.ALL)) {
             replay.records()
                     .forEachRemaining(each ->
                             keys.add(each.key() + "=" + each.record().value().bytes()));

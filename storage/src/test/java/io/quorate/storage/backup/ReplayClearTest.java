@@ -14,6 +14,7 @@ import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
@@ -77,7 +78,7 @@ class ReplayClearTest {
 
     private List<String> keysAt(long index, String prefix) {
         List<String> keys = new ArrayList<>();
-        try (Replay replay = Replay.ofAll(catalog, pointAt(index), Bytes.utf8(prefix))) {
+        try (Replay replay = Replay.ofAll(catalog, pointAt(index), KeyPrefix.decode(Bytes.utf8(prefix)))) {
             replay.records().forEachRemaining(each -> keys.add(each.key().toString()));
         }
         return keys;

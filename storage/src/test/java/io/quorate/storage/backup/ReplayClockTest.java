@@ -14,6 +14,7 @@ import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Entry;
@@ -61,7 +62,7 @@ class ReplayClockTest {
     }
 
     private static void assertReplayedAt(Catalog catalog, long index, long wallMillis) {
-        try (Replay replay = Replay.ofAll(catalog, restorePointAt(index), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(catalog, restorePointAt(index), KeyPrefix.ALL)) {
             Record record = replay.records().next().record();
             assertThat(record.modifiedMillis()).isEqualTo(wallMillis);
             assertThat(record.expiresMillis()).isEqualTo(wallMillis + TTL);

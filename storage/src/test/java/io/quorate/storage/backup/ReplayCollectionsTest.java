@@ -22,6 +22,7 @@ import io.quorate.core.collection.Garbage;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PageSource;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
@@ -196,7 +197,7 @@ class ReplayCollectionsTest {
         }
         Catalog catalog = backUp(5);
         for (int index = 5; index <= partitions.getFirst().log.size(); index++) {
-            try (Replay replay = Replay.ofAll(catalog, pointAt(index), Bytes.EMPTY)) {
+            try (Replay replay = Replay.ofAll(catalog, pointAt(index), KeyPrefix.ALL)) {
                 for (Partition partition : partitions) {
                     assertThat(replay.snapshot(partition.number))
                             .toIterable()
@@ -214,7 +215,7 @@ class ReplayCollectionsTest {
             partition.push("b", 100, Record.NEVER);
             partition.push("bbb", 1, Record.NEVER);
         }
-        try (Replay replay = Replay.ofAll(backUp(2), last(), Bytes.utf8("b"))) {
+        try (Replay replay = Replay.ofAll(backUp(2), last(), KeyPrefix.decode(Bytes.utf8("b")))) {
             var records = replay.records();
             for (Partition partition : partitions) {
                 for (Bytes key : partition.keys.tailMap(Bytes.utf8("b")).keySet()) {
@@ -235,7 +236,7 @@ class ReplayCollectionsTest {
             partition.commit(List.of(new Change.Time()));
         }
         Catalog catalog = backUp(1);
-        try (Replay replay = Replay.ofAll(catalog, last(), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(catalog, last(), KeyPrefix.ALL)) {
             var records = replay.snapshot(0);
             KeyRecord owner = records.next();
             assertThat(owner.key()).isEqualTo(partitions.getFirst().key("a"));
@@ -245,7 +246,7 @@ class ReplayCollectionsTest {
                     .extracting(KeyRecord::key)
                     .containsExactlyElementsOf(partitions.getFirst().pages.keySet());
         }
-        try (Replay replay = Replay.ofAll(catalog, last(), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(catalog, last(), KeyPrefix.ALL)) {
             assertThat(replay.records()).isExhausted();
         }
     }
@@ -269,7 +270,7 @@ class ReplayCollectionsTest {
             partition.commit(step);
         }
 
-        try (Replay replay = Replay.ofAll(backUp(fullIndex), last(), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(backUp(fullIndex), last(), KeyPrefix.ALL)) {
             List<KeyRecord> restored = new ArrayList<>();
             replay.snapshot(0).forEachRemaining(restored::add);
             assertThat(restored)
@@ -290,7 +291,7 @@ class ReplayCollectionsTest {
             partition.push("a", 200, Record.NEVER);
             partition.commit(List.of(new Change.DeletePage(partition.pages.lastKey())));
         }
-        try (Replay replay = Replay.ofAll(backUp(1), last(), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(backUp(1), last(), KeyPrefix.ALL)) {
             StoredCollection list = replay.open(replay.records().next());
             assertThatThrownBy(() -> all(list)).hasMessageContaining("lacks a page of a list");
         }

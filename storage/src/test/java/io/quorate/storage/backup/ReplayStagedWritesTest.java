@@ -16,6 +16,7 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.PageKeys;
@@ -153,7 +154,7 @@ class ReplayStagedWritesTest {
     }
 
     private Replay replay(Catalog catalog, int index) {
-        return new Replay(catalog, pointAt(index), List.of(0), Bytes.EMPTY, directory);
+        return new Replay(catalog, pointAt(index), List.of(0), KeyPrefix.ALL, directory);
     }
 
     private static List<String> contents(Iterator<KeyRecord> records) {

@@ -13,6 +13,7 @@ import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
@@ -103,8 +104,8 @@ class ReplayTransactionsTest {
         archive.claim(label);
         new CatalogWriter(archive, label).add(new CatalogPage(files, List.of(point)), label);
 
-        try (Replay replay =
-                new Replay(new Catalog(archive, Catalog.Check.CHECKSUMS), point, List.of(1), Bytes.EMPTY, directory)) {
+        try (Replay replay = new Replay(
+                new Catalog(archive, Catalog.Check.CHECKSUMS), point, List.of(1), KeyPrefix.ALL, directory)) {
             assertThat(replay.snapshot(1))
                     .toIterable()
                     .as(description)

@@ -2,6 +2,7 @@ package io.quorate.transfer.admin;
 
 import io.quorate.api.Problem;
 import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.http.controller.AdminJson;
 import io.quorate.platform.text.Urls;
@@ -62,6 +63,10 @@ public final class AdminClient implements AutoCloseable {
 
     public AdminApi.Partitions partitions() throws RequestFailedException {
         return get("/partitions", AdminApi.Partitions.class);
+    }
+
+    public Numbering numbering() throws RequestFailedException {
+        return new Numbering(json("/map").path("shardedDatabase").asInt(0));
     }
 
     public AdminApi.KeyRoute route(String key) throws RequestFailedException {

@@ -1,13 +1,13 @@
 package io.quorate.transfer.cluster;
 
-import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.net.HostPort;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.redis.RedisSockets;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.ServerKind;
@@ -41,8 +41,8 @@ public record Cluster(ClusterKeys keys, AdminClient controllers, Sockets sockets
     }
 
     /** @param id the cluster's UUID, which a resumed transfer must match */
-    public record Identity(String id, int partitions) {
-        public static final Identity UNKNOWN = new Identity("", 0);
+    public record Identity(String id, int partitions, Numbering numbering) {
+        public static final Identity UNKNOWN = new Identity("", 0, Numbering.DEFAULT);
     }
 
     /**
@@ -58,66 +58,35 @@ public record Cluster(ClusterKeys keys, AdminClient controllers, Sockets sockets
         try {
             JsonNode map = controllers.json("/map");
             return new Identity(
-                    map.path("cluster").asString(""), map.path("partitions").asInt(0));
+                    map.path("cluster").asString(""),
+                    map.path("partitions").asInt(0),
+                    new Numbering(map.path("shardedDatabase").asInt(0)));
         } catch (RequestFailedException unavailable) {
             return Identity.UNKNOWN;
         }
     }
 
-    /** Returns them by their stored numbers; none if no controller tells, as for a user without {@code monitor}. */
-    public Map<Integer, EvictingDatabase> evicting() {
-        Map<Integer, EvictingDatabase> found = new TreeMap<>();
+    /** Returns none if no controller tells, as for a user without {@code monitor}. */
+    public Map<Database, EvictingDatabase> evicting() {
+        Map<Database, EvictingDatabase> found = new TreeMap<>();
         try {
-            int swapped = redisDatabases(controllers).getLast();
+            Numbering numbering = keys.numbering();
             for (AdminApi.Database each : controllers
                     .get("/admin/databases", AdminApi.DatabaseList.class)
-                    .limited(swapped)) {
-                int stored = RedisConfig.swapped(each.database(), swapped);
+                    .limited(numbering.sharded())) {
+                Database database = numbering.database(each.database());
                 SizeLimit.Policy.parse(each.policy())
                         .filter(policy -> policy.mayEvict(true))
-                        .map(policy -> new SizeLimit(stored, each.maxBytes(), policy))
-                        .map(limit -> new EvictingDatabase(
-                                each.database(), limit, each.bytes().orElse(0L)))
-                        .ifPresent(database -> found.put(stored, database));
+                        .map(policy -> new SizeLimit(database, each.maxBytes(), policy))
+                        .ifPresent(limit -> found.put(
+                                database,
+                                new EvictingDatabase(
+                                        each.database(), limit, each.bytes().orElse(0L))));
             }
         } catch (RequestFailedException unknown) {
             // The transfer does not depend on the answer for the integrity of its keys.
         }
         return found;
-    }
-
-    /** Applies the workers' REDIS_DATABASE and the profile; see {@link DatabaseMapping#in}. */
-    public DatabaseMapping resolve(DatabaseMapping mapping, boolean isExport) throws RequestFailedException {
-        // Unlike a request to a controller, this waits for a cluster that is starting.
-        if (mapping.isDefault()
-                || identity().id().isEmpty()
-                || controllers.json("/map").path("workers").isEmpty()) {
-            DatabaseMarkers.read(keys, 1);
-        }
-        return redisDatabases(controllers).getLast() > 0
-                        && (mapping.isDefault()
-                                || controllers.health().redisProfile().orElse(false))
-                ? mapping.in(redisDatabase(controllers, " Choose the databases with --db."), isExport)
-                : mapping;
-    }
-
-    /** Returns the database that the clients of all workers see as number 0. */
-    public static int redisDatabase(AdminClient controllers, String advice) throws RequestFailedException {
-        List<Integer> numbers = redisDatabases(controllers);
-        if (numbers.size() > 1) {
-            throw RequestFailedException.badRequest("The workers differ in REDIS_DATABASE: " + numbers + "." + advice);
-        }
-        return numbers.getFirst();
-    }
-
-    /** Returns the values of REDIS_DATABASE, in ascending order, and at least one. */
-    private static List<Integer> redisDatabases(AdminClient controllers) throws RequestFailedException {
-        List<Integer> numbers = redisEndpoints(controllers.json("/map"))
-                .map(redis -> redis.path("database").asInt(0))
-                .distinct()
-                .sorted()
-                .toList();
-        return numbers.isEmpty() ? List.of(0) : numbers;
     }
 
     private static Stream<JsonNode> redisEndpoints(JsonNode map) {

@@ -3,6 +3,7 @@ package io.quorate.transfer.cluster;
 import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.client.BulkResult;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
@@ -11,10 +12,12 @@ import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +38,7 @@ public final class PayloadPipeline implements AutoCloseable {
         this.notes = notes;
     }
 
-    /** Returns, by key, which were written, which existed, and which were sent with another or no reply. */
+    /** Returns, by stored key, which were written, which existed, and which were sent with another or no reply. */
     public Map<Bytes, BulkResult> restore(List<WholeKey> collections, boolean replaces) {
         List<WholeKey> small =
                 collections.stream().filter(each -> each.bytes() <= MAX_BYTES).toList();
@@ -45,16 +48,10 @@ public final class PayloadPipeline implements AutoCloseable {
         }
         try {
             worker = worker == null ? connector.connect() : worker;
-            // In the sharded database, every key has the name under which it is stored.
-            worker.select(0);
-            small.forEach(each -> results.put(each.key(), new BulkResult.Unknown("")));
-            List<Reply> replies = worker.pipeline(small, each -> each.restore(RdbFormat.REDIS_7_2, replaces));
-            for (int at = 0; at < small.size(); at++) {
-                if (!(replies.get(at) instanceof Reply.ErrorReply(String error))) {
-                    results.put(small.get(at).key(), new BulkResult.Applied(Revision.NONE));
-                } else if (error.startsWith("BUSYKEY")) {
-                    results.put(small.get(at).key(), new BulkResult.ConditionFailed(false));
-                }
+            for (Map.Entry<Database, List<WholeKey>> group : small.stream()
+                    .collect(Collectors.groupingBy(each -> Database.of(each.key())))
+                    .entrySet()) {
+                restore(worker, group.getKey(), group.getValue(), replaces, results);
             }
         } catch (IOException | CommandFailedException broken) {
             failures = worker == null ? MAX_CONNECTIONS : failures + 1;
@@ -66,6 +63,23 @@ public final class PayloadPipeline implements AutoCloseable {
             }
         }
         return results;
+    }
+
+    private static void restore(
+            RespClient worker, Database database, List<WholeKey> keys, boolean replaces, Map<Bytes, BulkResult> results)
+            throws IOException, CommandFailedException {
+        worker.select(database);
+        keys.forEach(each -> results.put(each.key(), new BulkResult.Unknown("")));
+        Iterator<Reply> replies = worker.pipeline(
+                        keys, each -> each.named(database.name(each.key())).restore(RdbFormat.REDIS_7_2, replaces))
+                .iterator();
+        for (WholeKey each : keys) {
+            if (!(replies.next() instanceof Reply.ErrorReply(String error))) {
+                results.put(each.key(), new BulkResult.Applied(Revision.NONE));
+            } else if (error.startsWith("BUSYKEY")) {
+                results.put(each.key(), new BulkResult.ConditionFailed(false));
+            }
+        }
     }
 
     @Override

@@ -4,9 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.api.Value;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.lua.LuaEngine;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.resp.function.FunctionDump;
@@ -20,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The libraries of functions of a cluster, through the key that holds them. Workers notice a change within a second. */
+/** The libraries of functions of a cluster. Workers notice a change within a second. */
 public final class StoredLibraries {
     /** The attempts of a change that others keep overtaking. */
     private static final int MAX_ATTEMPTS = 8;
@@ -28,7 +26,7 @@ public final class StoredLibraries {
     private StoredLibraries() {}
 
     public static List<Bytes> sources(ClusterReads reads) throws RequestFailedException, CommandException {
-        return sources(reads.read(List.of(ReservedKeys.FUNCTIONS)).getFirst());
+        return sources(reads.libraries());
     }
 
     private static List<Bytes> sources(Optional<Record> stored) throws CommandException {
@@ -62,17 +60,15 @@ public final class StoredLibraries {
             throws RequestFailedException {
         try {
             for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-                Optional<Record> stored = cluster.isEmpty()
-                        ? Optional.empty()
-                        : cluster.get().read(List.of(ReservedKeys.FUNCTIONS)).getFirst();
+                Optional<Record> stored =
+                        cluster.isEmpty() ? Optional.empty() : cluster.get().libraries();
                 List<Bytes> all = new ArrayList<>(sources(stored));
                 all.removeAll(removed);
                 // Of two libraries with one name, the later is kept.
                 all.addAll(replaces ? all.size() : 0, added);
-                Value value = Value.raw(
-                        Libraries.NONE.with(all, true, new LuaEngine()).dump(), Value.OCTET_STREAM);
+                Bytes dump = Libraries.NONE.with(all, true, new LuaEngine()).dump();
                 Revision expected = stored.map(Record::revision).orElse(Revision.NONE);
-                if (cluster.isEmpty() || cluster.get().replace(ReservedKeys.FUNCTIONS, expected, value)) {
+                if (cluster.isEmpty() || cluster.get().replaceLibraries(expected, dump)) {
                     return true;
                 }
             }
@@ -90,6 +86,6 @@ public final class StoredLibraries {
         }
         return failure instanceof CommandException
                 ? String.valueOf(failure.getMessage())
-                : "NOPERM the user has no permission for the key " + ReservedKeys.FUNCTIONS;
+                : "NOPERM the user has no permission for the libraries of functions";
     }
 }

@@ -2,36 +2,33 @@ package io.quorate.transfer.export;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
-import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.api.json.ElementJson;
-import io.quorate.client.ListOptions;
-import io.quorate.client.ListedKey;
-import io.quorate.client.PageResult;
 import io.quorate.client.protocol.ProblemBody;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.StagingKeys;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.ClusterReads;
-import io.quorate.transfer.cluster.DatabaseMarkers;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The keys with a prefix, in order and under their stored names, from a snapshot of each partition (ADR 86). */
+/** The keys of a scope, in the order of their stored keys, from a snapshot of each partition (ADR 86). */
 public final class ClusterSource implements KeySource {
     private static final int PAGE_KEYS = 4_000;
 
@@ -44,20 +41,20 @@ public final class ClusterSource implements KeySource {
     /** Chooses the keys that are read. */
     interface Filter {
         /** @param listed may lack its elements */
-        boolean accepts(WholeKey listed) throws RequestFailedException;
+        boolean accepts(Item.Key listed);
     }
 
     /** Learns that the keys of a page have been written. */
     interface Pages {
         /**
          * @param cursor that of the next page; empty after the last one
-         * @param isResumable false within a Redis database, whose keys must all be from one snapshot
+         * @param isResumable false within an unsharded database, whose keys must all be from one snapshot
          */
         void onEnd(String cursor, boolean isResumable) throws IOException;
     }
 
     private final ClusterReads reads;
-    private final ListOptions listing;
+    private final KeyPrefix scope;
     private final Filter filter;
     private final Pages pages;
     private String cursor;
@@ -65,13 +62,13 @@ public final class ClusterSource implements KeySource {
 
     /** Reads all keys. */
     public ClusterSource(ClusterReads reads) {
-        this(reads, Bytes.EMPTY, "", _ -> true, (_, _) -> {});
+        this(reads, KeyPrefix.ALL, "", _ -> true, (_, _) -> {});
     }
 
     /** @param cursor one that {@link Pages} has received, or empty to start at the first key */
-    ClusterSource(ClusterReads reads, Bytes prefix, String cursor, Filter filter, Pages pages) {
+    ClusterSource(ClusterReads reads, KeyPrefix scope, String cursor, Filter filter, Pages pages) {
         this.reads = reads;
-        this.listing = ListOptions.of(prefix).withValues().pageSize(PAGE_KEYS);
+        this.scope = scope;
         this.cursor = cursor;
         this.filter = filter;
         this.pages = pages;
@@ -80,18 +77,18 @@ public final class ClusterSource implements KeySource {
     /** Fails with {@link Problem#POSITION_GONE} if the snapshot ends first. */
     @Override
     public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
-        String snapshot = reads.list(listing.from(ClusterReads.NEW_SNAPSHOT))
+        String snapshot = reads.list(scope, ClusterReads.NEW_SNAPSHOT, PAGE_KEYS)
                 .cursor()
                 .orElseThrow(() -> RequestFailedException.of(ProblemBody.MALFORMED));
         Thread renewal = Thread.startVirtualThread(() -> renew(snapshot));
         try {
             do {
-                PageResult.Page page = reads.list(listing.from(snapshot + cursor));
-                copy(page.items(), snapshot, target);
+                ClusterReads.Page page = reads.list(scope, snapshot + cursor, PAGE_KEYS);
+                copy(page.records(), snapshot, target);
                 cursor = page.cursor()
                         .map(text -> text.substring(text.indexOf('.') + 1))
                         .orElse("");
-                pages.onEnd(cursor, Databases.of(lastKey) == 0);
+                pages.onEnd(cursor, Database.of(lastKey).isSharded());
             } while (!cursor.isEmpty());
         } finally {
             renewal.interrupt();
@@ -101,23 +98,21 @@ public final class ClusterSource implements KeySource {
     private void renew(String snapshot) {
         while (Pause.millis(RENEWAL_MILLIS)) {
             try {
-                reads.list(listing.pageSize(1).from(snapshot));
+                reads.list(scope, snapshot, 1);
             } catch (RequestFailedException ignored) {
                 // The next page reports it.
             }
         }
     }
 
-    private void copy(List<ListedKey> items, String snapshot, KeyTarget target)
+    private void copy(List<KeyedRecord> records, String snapshot, KeyTarget target)
             throws IOException, CommandFailedException {
-        List<WholeKey> page = new ArrayList<>();
-        for (ListedKey item : items.isEmpty() || !lastKey.isEmpty() ? items : withMarker(items)) {
-            WholeKey listed = listed(item);
-            boolean isUpload = StagingKeys.matches(item.key()) && WholeKey.isSummary(listed.record());
-            if (item.key().compareTo(lastKey) > 0 && !isUpload && filter.accepts(listed)) {
-                page.add(listed);
-            }
-        }
+        Numbering numbering = reads.numbering();
+        List<WholeKey> page = records.stream()
+                .filter(each -> each.key().compareTo(lastKey) > 0 && Key.isKey(each.key()))
+                .map(ClusterSource::listed)
+                .filter(listed -> filter.accepts(item(listed, numbering)))
+                .toList();
         Iterator<AdminClient.Call<Optional<WholeKey>>> collections = page.stream()
                 .filter(ClusterSource::lacksElements)
                 .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, each -> read(each.key(), snapshot)))
@@ -126,32 +121,21 @@ public final class ClusterSource implements KeySource {
             Optional<WholeKey> whole =
                     lacksElements(listed) ? collections.next().run() : Optional.of(listed);
             if (whole.isPresent()) {
-                target.write(new Item.Key(0, whole.get()));
+                target.write(item(whole.get(), numbering));
             }
             lastKey = listed.key();
         }
     }
 
-    /** Without the marker, an import would take a part of a Redis database for keys of database 0. */
-    private List<ListedKey> withMarker(List<ListedKey> items) throws RequestFailedException {
-        int database = Databases.of(listing.prefix());
-        List<ListedKey> all = new ArrayList<>(items);
-        if (!Databases.isPrefix(listing.prefix())
-                && database > 0
-                && DatabaseMarkers.read(reads, database) == DatabaseMarkers.State.MARKED) {
-            ListOptions first =
-                    ListOptions.of(Databases.prefix(database)).withValues().pageSize(1);
-            all.addAll(0, reads.list(first).items());
-        }
-        return all;
+    private static Item.Key item(WholeKey stored, Numbering numbering) {
+        Database database = Database.of(stored.key());
+        return new Item.Key(numbering.number(database), stored.named(database.name(stored.key())));
     }
 
     /** In a snapshot, a small collection has its elements in place of its summary. */
-    private static WholeKey listed(ListedKey item) {
-        Value value = item.value().orElseThrow();
-        Record record =
-                Record.of(value, item.revision(), 0, item.expiresMillis().orElse(Record.NEVER));
-        WholeKey whole = new WholeKey(item.key(), record, Optional.empty());
+    private static WholeKey listed(KeyedRecord each) {
+        Value value = each.record().value();
+        WholeKey whole = WholeKey.of(each);
         if (!value.contentType().equals(CollectionSummary.CONTENT_TYPE)
                 || !value.bytes().startsWith(Bytes.utf8("[{"))) {
             return whole;

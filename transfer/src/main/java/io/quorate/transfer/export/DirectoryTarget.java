@@ -3,38 +3,51 @@ package io.quorate.transfer.export;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Limits;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
 import io.quorate.platform.text.Printable;
 import io.quorate.storage.store.json.RecordDirectory;
 import io.quorate.transfer.format.ProgressFile;
+import io.quorate.transfer.format.TextFormats;
 import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.StoredItems;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Exports to a new or empty directory, with one JSON file per key. If a collection has to be left out, it takes the other keys, but is not finished. */
+/**
+ * Exports to a new or empty directory, with one JSON file per key. Each unsharded database has a subdirectory. If a collection has
+ * to be left out, it takes the other keys, but is not finished.
+ */
 public final class DirectoryTarget extends PartialExport {
     private static final int MAX_NAMED_KEYS = 5;
 
     /** At most one page of keys. */
-    private final List<KeyedRecord> unwritten = new ArrayList<>();
+    private final Map<Database, List<KeyedRecord>> unwritten = new HashMap<>();
+
+    private final Numbering numbering;
 
     private final List<String> omittedKeys = new ArrayList<>();
     private long omitted;
 
-    public DirectoryTarget(Path destination) throws IOException, CommandFailedException {
+    public DirectoryTarget(Path destination, Numbering numbering) throws IOException, CommandFailedException {
         super(destination, "", false);
+        this.numbering = numbering;
         if (Files.exists(destination)
                 && !(Files.isDirectory(destination)
                         && DurableFiles.list(destination).isEmpty())) {
@@ -43,18 +56,13 @@ public final class DirectoryTarget extends PartialExport {
     }
 
     @Override
-    public ExportProgress open(String prefix, boolean resume) throws IOException, CommandFailedException {
-        ExportProgress start = start(prefix, resume);
+    public ExportProgress open(KeyPrefix scope, boolean resume) throws IOException, CommandFailedException {
+        ExportProgress start = start(scope, resume);
         Path part = Directories.ensurePrivate(part());
         unwritten.clear();
         omittedKeys.clear();
         omitted = 0;
-        Set<String> kept = start.cursor().isEmpty() ? Set.of() : firstNames(start.keys());
-        for (Path file : DurableFiles.list(part)) {
-            if (!kept.contains(String.valueOf(file.getFileName()))) {
-                Files.delete(file);
-            }
-        }
+        deleteAllExcept(start.cursor().isEmpty() ? Set.of() : firstFiles(start.keys()));
         Path other = part.resolveSibling(String.valueOf(part.getFileName()).toUpperCase(Locale.ROOT));
         if (Files.exists(other) && Files.isSameFile(part, other)) {
             throw CommandFailedException.usage("The file system of " + part
@@ -63,36 +71,61 @@ public final class DirectoryTarget extends PartialExport {
         return start;
     }
 
-    /** Returns the files of the lowest keys. Those written after the progress was saved may have been deleted since. */
-    private Set<String> firstNames(long keys) throws IOException, CommandFailedException {
-        RecordDirectory directory = new RecordDirectory(part());
-        SortedMap<Bytes, String> byKey = new TreeMap<>();
-        for (Path file : DurableFiles.list(part())) {
-            String name = String.valueOf(file.getFileName());
-            if (directory.read(name, _ -> false) instanceof RecordDirectory.Content.Found(KeyedRecord found)
-                    && !ReservedKeys.matches(found.key())) {
-                byKey.put(found.key(), name);
+    private Path directoryOf(Database database) {
+        return database.isSharded() ? part() : part().resolve(TextFormats.SUBDIRECTORY + numbering.number(database));
+    }
+
+    private void deleteAllExcept(Set<Path> kept) throws IOException {
+        for (Database database : Database.ALL.reversed()) {
+            for (Path file : files(database)) {
+                if (!kept.contains(file)
+                        && (!Files.isDirectory(file) || DurableFiles.list(file).isEmpty())) {
+                    Files.delete(file);
+                }
             }
         }
+    }
+
+    private List<Path> files(Database database) throws IOException {
+        return Files.isDirectory(directoryOf(database)) ? DurableFiles.list(directoryOf(database)) : List.of();
+    }
+
+    /** Returns the files of the lowest keys. Those written after the progress was saved may have been deleted since. */
+    private Set<Path> firstFiles(long keys) throws IOException, CommandFailedException {
+        SortedMap<Bytes, Path> byKey = new TreeMap<>();
+        for (Database database : Database.ALL) {
+            RecordDirectory directory = new RecordDirectory(directoryOf(database));
+            for (Path file : files(database)) {
+                if (directory.read(String.valueOf(file.getFileName()), _ -> false)
+                        instanceof RecordDirectory.Content.Found(KeyedRecord found)) {
+                    byKey.put(database.storedPrefix(found.key()), file);
+                }
+            }
+        }
+        byKey.keySet().removeIf(stored -> !Key.isKey(stored));
         ProgressFile.require(byKey.size() >= keys, part() + " lacks some of its files.");
         return byKey.values().stream().limit(keys).collect(Collectors.toSet());
     }
 
     @Override
-    public boolean accepts(WholeKey listed) {
+    public boolean accepts(Item.Key key) {
+        WholeKey listed = key.whole();
         boolean fits = WholeKey.chunkedLength(listed.record())
                 .map(length -> length <= Limits.MAX_LARGE_VALUE_BYTES)
                 .orElse(!WholeKey.isSummary(listed.record()));
         if (!fits && ++omitted <= MAX_NAMED_KEYS) {
-            omittedKeys.add(Printable.of(listed.key().toString()));
+            omittedKeys.add(Printable.of(listed.key() + " in database " + key.database()));
         }
         return fits;
     }
 
     @Override
     public void write(Item item) throws IOException {
-        try (WholeKey whole = item.stored()) {
-            unwritten.add(new KeyedRecord(whole.key(), whole.joined()));
+        try (WholeKey whole = StoredItems.write(item, numbering)) {
+            Database database = Database.of(whole.key());
+            unwritten
+                    .computeIfAbsent(database, _ -> new ArrayList<>())
+                    .add(new KeyedRecord(database.namePrefix(whole.key()), whole.joined()));
             if (whole.elements().isPresent()) {
                 sync();
             }
@@ -119,7 +152,10 @@ public final class DirectoryTarget extends PartialExport {
 
     @Override
     public long sync() throws IOException {
-        new RecordDirectory(part()).write(unwritten);
+        for (Map.Entry<Database, List<KeyedRecord>> each : unwritten.entrySet()) {
+            new RecordDirectory(Directories.ensurePrivate(directoryOf(each.getKey()))).write(each.getValue());
+        }
+        Directories.sync(part());
         unwritten.clear();
         return 0;
     }

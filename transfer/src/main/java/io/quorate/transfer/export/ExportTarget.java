@@ -1,9 +1,9 @@
 package io.quorate.transfer.export;
 
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeyTarget;
-import io.quorate.transfer.key.WholeKey;
 import java.io.Closeable;
 import java.io.IOException;
 
@@ -14,10 +14,10 @@ public interface ExportTarget extends KeyTarget, Closeable {
      *
      * @param resume whether to resume an interrupted export, if there is one
      */
-    ExportProgress open(String prefix, boolean resume) throws IOException, CommandFailedException;
+    ExportProgress open(KeyPrefix scope, boolean resume) throws IOException, CommandFailedException;
 
     /** Whether a key is to be written. It is asked before the elements are read. */
-    default boolean accepts(WholeKey listed) throws RequestFailedException {
+    default boolean accepts(Item.Key listed) {
         return true;
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.transfer.export;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
@@ -25,27 +25,27 @@ public final class Exporter {
 
     private final ClusterReads reads;
     private final Cluster.RedisPort port;
-    private final String prefix;
+    private final KeyPrefix scope;
     private final ExportTarget target;
     private final LongConsumer progress;
     private final Warnings warnings;
     private long keys;
 
     /**
-     * @param port lists the search indexes if the user may not read their key
+     * @param port lists the search indexes if the user may read only a part of their database
      * @param progress receives the number of keys written, including those before a resume
      * @param warnings has a loss if the finished export lacks search indexes or function libraries
      */
     public Exporter(
             ClusterReads reads,
             Cluster.RedisPort port,
-            String prefix,
+            KeyPrefix scope,
             ExportTarget target,
             LongConsumer progress,
             Warnings warnings) {
         this.reads = reads;
         this.port = port;
-        this.prefix = prefix;
+        this.scope = scope;
         this.target = target;
         this.progress = progress;
         this.warnings = warnings;
@@ -53,7 +53,7 @@ public final class Exporter {
 
     /** @param cluster the ID of the cluster; empty if unknown */
     public void run(String cluster, boolean resume) throws IOException, CommandFailedException {
-        ExportProgress start = target.open(prefix, resume);
+        ExportProgress start = target.open(scope, resume);
         boolean isResumed = !start.cursor().isEmpty();
         for (int restarts = 0; !copy(start, cluster); restarts++) {
             if (restarts == MAX_RESTARTS || (keys > 0 && !(target instanceof PartialExport))) {
@@ -63,13 +63,13 @@ public final class Exporter {
                                 + " be from a later one. Try again.");
             }
             warnings.note("A partition has lost its snapshot, so the export starts again.");
-            start = target.open(prefix, isResumed);
+            start = target.open(scope, isResumed);
         }
-        for (Item indexes : StoredIndexes.read(reads, port, Bytes.utf8(prefix), warnings::lose)) {
+        for (Item indexes : StoredIndexes.read(reads, port, scope, warnings::lose)) {
             target.write(indexes);
         }
         // An RDB file begins with the libraries.
-        if (prefix.isEmpty() && !(target instanceof RdbTarget)) {
+        if (scope.spansDatabases() && !(target instanceof RdbTarget)) {
             StoredLibraries.export(reads, target, warnings);
         }
         target.sync();
@@ -81,14 +81,13 @@ public final class Exporter {
         ProgressFile.requireCluster(start.cluster(), cluster);
         keys = start.keys();
         progress.accept(keys);
-        KeySource source =
-                new ClusterSource(reads, Bytes.utf8(prefix), start.cursor(), target::accepts, (cursor, isResumable) -> {
-                    long bytes = target.sync();
-                    if (isResumable && !cursor.isEmpty()) {
-                        target.saveProgress(start.afterPage(cursor, keys, bytes, cluster));
-                    }
-                    progress.accept(keys);
-                });
+        KeySource source = new ClusterSource(reads, scope, start.cursor(), target::accepts, (cursor, isResumable) -> {
+            long bytes = target.sync();
+            if (isResumable && !cursor.isEmpty()) {
+                target.saveProgress(start.afterPage(cursor, keys, bytes, cluster));
+            }
+            progress.accept(keys);
+        });
         try {
             source.copyTo(key -> {
                 target.write(key);

@@ -1,5 +1,6 @@
 package io.quorate.transfer.export;
 
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.format.RecordLine;
 import io.quorate.transfer.key.Item;
@@ -18,8 +19,8 @@ public final class JsonLinesTarget extends PartialExport {
     }
 
     @Override
-    public ExportProgress open(String prefix, boolean resume) throws IOException, CommandFailedException {
-        ExportProgress start = start(prefix, resume);
+    public ExportProgress open(KeyPrefix scope, boolean resume) throws IOException, CommandFailedException {
+        ExportProgress start = start(scope, resume);
         out = new BufferedOutputStream(Channels.newOutputStream(openFile(start)));
         return start;
     }

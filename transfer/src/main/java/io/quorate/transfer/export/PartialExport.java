@@ -2,6 +2,7 @@ package io.quorate.transfer.export;
 
 import static io.quorate.transfer.format.ProgressFile.require;
 
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.files.DurableFiles;
@@ -50,8 +51,8 @@ abstract class PartialExport implements ExportTarget {
     }
 
     /** Returns the saved progress if {@code resume} is set and there is any, and the initial progress otherwise. */
-    ExportProgress start(String prefix, boolean resume) throws IOException, CommandFailedException {
-        ExportProgress start = ExportProgress.start(prefix, layout);
+    ExportProgress start(KeyPrefix scope, boolean resume) throws IOException, CommandFailedException {
+        ExportProgress start = ExportProgress.start(scope, layout);
 
         if (Files.exists(part()) && !Files.exists(progress().path())) {
             throw CommandFailedException.usage(
@@ -64,7 +65,7 @@ abstract class PartialExport implements ExportTarget {
         ExportProgress saved = progress().load(start);
         String started = "The export in " + part() + " was started with ";
         require(saved.format() == ExportProgress.FORMAT, progress().path() + " was written by another release.");
-        require(saved.prefix().equals(prefix), started + "the prefix '" + saved.prefix() + "'. Use the same prefix");
+        require(saved.prefix().equals(start.prefix()), started + "another --prefix or --db. Use the same options");
         require(
                 Objects.requireNonNullElse(saved.layout(), "").equals(layout),
                 started + "another format or other databases. Use the same options");

@@ -1,13 +1,11 @@
 package io.quorate.transfer.export;
 
-import io.quorate.api.Bytes;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.search.IndexCatalog;
-import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.ClusterReads;
-import io.quorate.transfer.cluster.DatabaseMarkers;
 import io.quorate.transfer.cluster.StoredLibraries;
 import io.quorate.transfer.index.StoredIndexes;
 import io.quorate.transfer.key.DatabaseMapping;
@@ -17,9 +15,7 @@ import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.rdb.RdbWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +24,7 @@ public final class RdbTarget extends PartialExport {
     private final RdbFormat reader;
     private final DatabaseMapping mapping;
     private final ClusterReads reads;
-    private final Map<Integer, DatabaseMarkers.State> markers = new HashMap<>();
+
     private final Warnings warnings;
     private @Nullable RdbWriter writer;
 
@@ -46,47 +42,35 @@ public final class RdbTarget extends PartialExport {
     }
 
     @Override
-    public ExportProgress open(String prefix, boolean resume) throws IOException, CommandFailedException {
-        ExportProgress start = start(prefix, resume);
+    public ExportProgress open(KeyPrefix scope, boolean resume) throws IOException, CommandFailedException {
+        ExportProgress start = start(scope, resume);
         writer = new RdbWriter(openFile(start), reader);
-        if (start.bytes() == 0 && Databases.isPrefix(Bytes.utf8(prefix))) {
+        if (start.bytes() == 0 && scope.name().isEmpty()) {
             StoredLibraries.export(reads, this, warnings);
         }
         return start;
     }
 
-    /** The file has no markers. */
     @Override
-    public boolean accepts(WholeKey listed) throws RequestFailedException {
-        int database = databaseOf(listed.key());
-        return !listed.key().equals(Databases.prefix(database))
-                && mapping.target(database).isPresent();
-    }
-
-    private int databaseOf(Bytes key) throws RequestFailedException {
-        int prefixed = Databases.of(key);
-        if (prefixed > 0 && !markers.containsKey(prefixed)) {
-            markers.put(prefixed, DatabaseMarkers.read(reads, prefixed));
-        }
-        return prefixed == 0 || markers.get(prefixed) == DatabaseMarkers.State.UNMARKED ? 0 : prefixed;
+    public boolean accepts(Item.Key listed) {
+        return mapping.target(listed.database()).isPresent();
     }
 
     @Override
-    public void write(Item item) throws IOException, RequestFailedException {
+    public void write(Item item) throws IOException {
         switch (item) {
-            case Item.Key key -> write(key.stored());
+            case Item.Key(int database, WholeKey whole) ->
+                write(mapping.target(database).orElseThrow(), whole);
             case Item.Indexes indexes -> write(indexes.database(), indexes.catalog());
             case Item.Libraries _, Item.Rejected _ -> writer().write(item);
         }
     }
 
-    private void write(WholeKey whole) throws IOException, RequestFailedException {
-        int source = databaseOf(whole.key());
-        int target = mapping.target(source).orElseThrow();
+    private void write(int target, WholeKey whole) throws IOException {
         if (target >= DatabaseMapping.REDIS_DATABASES && !hasHighDatabase) {
             hasHighDatabase = true;
             warnings.note("The file has keys in database " + target + ", so start its server with --databases "
-                    + Databases.COUNT + ", or choose the databases with --db.");
+                    + Database.COUNT + ", or choose the databases with --db.");
         }
         if (!hasDisputedEntry && whole.isDisputed()) {
             hasDisputedEntry = true;
@@ -94,7 +78,7 @@ public final class RdbTarget extends PartialExport {
                     + " has a field or value of a length that servers encode differently."
                     + " Valkey 9.1 and Redis 8.8 require --format rdb, and earlier servers --format rdb-redis.");
         }
-        writer().write(new Item.Key(target, whole.named(Databases.clientKey(source, whole.key()))));
+        writer().write(new Item.Key(target, whole));
     }
 
     private void write(int database, IndexCatalog indexes) throws IOException {

@@ -1,5 +1,6 @@
 package io.quorate.transfer.export;
 
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.format.RecordLine;
 import io.quorate.transfer.key.Item;
@@ -9,11 +10,11 @@ import java.io.OutputStream;
 /** Exports JSON Lines to a stream, such as standard output. It cannot discard anything. */
 public record StreamTarget(OutputStream out) implements ExportTarget {
     @Override
-    public ExportProgress open(String prefix, boolean resume) throws CommandFailedException {
+    public ExportProgress open(KeyPrefix scope, boolean resume) throws CommandFailedException {
         if (resume) {
             throw CommandFailedException.usage("An export to standard output cannot be resumed. Specify a file.");
         }
-        return ExportProgress.start(prefix, "");
+        return ExportProgress.start(scope, "");
     }
 
     @Override

@@ -194,6 +194,8 @@ final class CsvSource implements KeySource {
         Matcher integer = INTEGER.matcher(text);
         if (column.equals(EXPIRES) && integer.matches()) {
             record.put(column, Long.parseLong(integer.group(1)));
+        } else if (column.equals("db") && text.matches("\\d{1,3}")) {
+            record.put(column, Integer.parseInt(text));
         } else if (!MISSING.contains(text)) {
             record.put(column, text);
         }

@@ -146,7 +146,7 @@ final class EtcdOrConsulSource implements KeySource {
             String key = entry.path("key").asString("");
             byte[] value = Base64.getDecoder().decode(entry.path("value").stringValue(""));
             Bytes name = etcd ? Bytes.wrap(Base64.getDecoder().decode(key)) : Bytes.utf8(key);
-            return Item.ofStored(WholeKey.of(name, Bytes.wrap(value), Record.NEVER));
+            return new Item.Key(Item.UNNUMBERED, WholeKey.of(name, Bytes.wrap(value), Record.NEVER));
         } catch (IllegalArgumentException malformed) {
             return notBase64;
         }

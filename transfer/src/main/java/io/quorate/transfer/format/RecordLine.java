@@ -16,29 +16,49 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes a key as a JSON object with the members {@code key} or {@code keyBase64}, {@code value} or
+ * Writes a key as a JSON object with the members {@code db}, {@code key} or {@code keyBase64}, {@code value} or
  * {@code valueBase64}, {@code contentType} (for raw values), {@code revision}, and {@code expiresMillis} (for keys with
  * a TTL).
  *
  * <p>A collection has {@code type} and {@code elements} instead of a value. A
  * large one takes several lines, with {@code part} counting from 0 and {@code more} on all but the last.
+ *
+ * <p>The search indexes of a database are a line with {@code db} and {@code indexesBase64}, and the libraries of functions one with
+ * {@code functionsBase64}.
  */
 public final class RecordLine {
+    static final String INDEXES = "indexesBase64";
+    static final String FUNCTIONS = "functionsBase64";
+
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private RecordLine() {}
 
     /** Writes the line of a string or of definitions, or the lines of a collection, and closes the key. */
     public static void write(Item item, OutputStream out) throws IOException {
-        try (WholeKey whole = item.stored()) {
-            write(whole, out);
+        ObjectNode line = MAPPER.createObjectNode();
+        switch (item) {
+            case Item.Key(int database, WholeKey whole) -> {
+                try (whole) {
+                    write(database, whole, out);
+                }
+                return;
+            }
+            case Item.Indexes indexes ->
+                line.put("db", indexes.database())
+                        .put(INDEXES, indexes.catalog().encode().bytes().toArray());
+            case Item.Libraries libraries ->
+                line.put(FUNCTIONS, libraries.dump().toArray());
+            case Item.Rejected rejected -> throw new IOException(rejected.reason());
         }
+        out.write(MAPPER.writeValueAsBytes(line));
+        out.write('\n');
     }
 
-    private static void write(WholeKey whole, OutputStream out) throws IOException {
+    private static void write(int database, WholeKey whole, OutputStream out) throws IOException {
         int parts = whole.elements().map(ElementSpool::chunks).orElse(1);
         for (int part = 0; part < parts; part++) {
-            ObjectNode line = MAPPER.createObjectNode();
+            ObjectNode line = MAPPER.createObjectNode().put("db", database);
             put(line, "key", whole.key());
             whole.elements()
                     .ifPresentOrElse(

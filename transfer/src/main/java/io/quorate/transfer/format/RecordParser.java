@@ -9,7 +9,8 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
@@ -38,10 +39,10 @@ final class RecordParser {
     static final String EXAMPLE = "; example of a record: {\"key\":\"a\",\"value\":\"1\"}";
     static final String IGNORE_HINT = " (add --ignore-extra to import without it)";
     static final Set<String> MEMBERS =
-            Set.of("key", "keyBase64", "value", "valueBase64", "contentType", "revision", "expiresMillis");
+            Set.of("db", "key", "keyBase64", "value", "valueBase64", "contentType", "revision", "expiresMillis");
 
     private static final Set<String> COLLECTION_MEMBERS =
-            Set.of("key", "keyBase64", "type", "revision", "expiresMillis", "part", "more", "elements");
+            Set.of("db", "key", "keyBase64", "type", "revision", "expiresMillis", "part", "more", "elements");
 
     private static final class InvalidRecordException extends Exception {
         InvalidRecordException(String reason) {
@@ -50,7 +51,7 @@ final class RecordParser {
     }
 
     /** @param head what all parts have in common */
-    private record OpenCollection(String location, WholeKey head, ElementSpool elements) {}
+    private record OpenCollection(String location, Item.Key head, ElementSpool elements) {}
 
     private final KeyTarget target;
     private final Predicate<String> ignores;
@@ -71,8 +72,13 @@ final class RecordParser {
         try {
             if (object.has("elements")) {
                 readPart(location, given(object, COLLECTION_MEMBERS));
+            } else if (object.has(RecordLine.FUNCTIONS)) {
+                write(location, Item.Libraries.of(bytes(object, "functions")));
+            } else if (object.has(RecordLine.INDEXES)) {
+                require(object.hasNonNull("db"), RecordLine.INDEXES + " requires db");
+                write(location, Item.Indexes.of(database(object), bytes(object, "indexes")));
             } else {
-                write(location, Item.ofStored(record(given(object, MEMBERS), Optional.empty())));
+                write(location, record(given(object, MEMBERS), Optional.empty()));
             }
         } catch (InvalidRecordException invalid) {
             write(location, Item.malformed(String.valueOf(invalid.getMessage())));
@@ -93,8 +99,8 @@ final class RecordParser {
             collection.elements().close();
             target.write(
                     collection.location(),
-                    Item.malformed("the collection " + collection.head().key() + " is incomplete: part " + nextPart
-                            + " is missing or out of order"));
+                    Item.malformed("the collection " + collection.head().whole().key() + " is incomplete: part "
+                            + nextPart + " is missing or out of order"));
         }
     }
 
@@ -113,7 +119,7 @@ final class RecordParser {
                 !(object.has("part") || object.has("more"))
                         || (part.isIntegralNumber() && part.canConvertToInt() && more.isBoolean()),
                 "part must be an integer, and go together with more: true or false");
-        WholeKey head = record(object, Optional.of(new CollectionSummary(type, 0).toValue()));
+        Item.Key head = record(object, Optional.of(new CollectionSummary(type, 0).toValue()));
         OpenCollection collection = open;
         if (collection == null || part.intValue(0) <= 0 || !collection.head().equals(head)) {
             finish();
@@ -129,7 +135,9 @@ final class RecordParser {
             finish();
         } else if (!more.booleanValue(false)) {
             open = null;
-            target.write(collection.location(), Item.ofStored(head.with(collection.elements())));
+            target.write(
+                    collection.location(),
+                    new Item.Key(head.database(), head.whole().with(collection.elements())));
         }
     }
 
@@ -145,12 +153,24 @@ final class RecordParser {
         return ((ObjectNode) object).removeNulls();
     }
 
-    private static WholeKey record(JsonNode object, Optional<Value> summary) throws InvalidRecordException {
+    private static Item.Key record(JsonNode object, Optional<Value> summary) throws InvalidRecordException {
         Bytes key = bytes(object, "key");
         require(!object.has("key") || object.path("key").isString(), "key must be a string");
-        require(Databases.fits(0, key), "a key must have 1 to " + Limits.MAX_KEY_BYTES + " bytes");
+        require(key.length() <= Limits.MAX_KEY_BYTES, "a key must have at most " + Limits.MAX_KEY_BYTES + " bytes");
         Value value = summary.isPresent() ? summary.get() : value(object);
-        return new WholeKey(key, Record.of(value, revision(object), 0, expiresMillis(object)), Optional.empty());
+        Record record = Record.of(value, revision(object), 0, expiresMillis(object));
+        return new Item.Key(database(object), new WholeKey(key, record, Optional.empty()));
+    }
+
+    private static int database(JsonNode object) throws InvalidRecordException {
+        JsonNode number = object.path("db");
+        require(
+                number.isMissingNode()
+                        || (number.isIntegralNumber()
+                                && number.canConvertToInt()
+                                && Numbering.isValid(number.intValue())),
+                "db must be an integer from 0 to " + (Database.COUNT - 1));
+        return number.intValue(Item.UNNUMBERED);
     }
 
     /**

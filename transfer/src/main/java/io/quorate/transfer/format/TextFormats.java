@@ -1,16 +1,21 @@
 package io.quorate.transfer.format;
 
 import io.quorate.api.KeyedRecord;
+import io.quorate.core.key.Database;
+import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.TextDecoding;
 import io.quorate.storage.store.json.RecordDirectory;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeySource;
+import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.StoredItems;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +28,9 @@ import java.util.regex.Pattern;
  * @param ignores is given the name of each unknown column or member, which is an error unless it returns true
  */
 public record TextFormats(Quotes quotes, Predicate<String> ignores) {
+    /** Followed by its number, it names the subdirectory of a database. The file of a key has this sign encoded. */
+    public static final String SUBDIRECTORY = "db=";
+
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** An array, an object that does not end on its line, or lines that end with a bare carriage return. */
@@ -68,14 +76,35 @@ public record TextFormats(Quotes quotes, Predicate<String> ignores) {
         List<String> names = files.names();
         return target -> {
             for (String name : names) {
-                switch (files.read(name, ignores)) {
-                    case RecordDirectory.Content.Found(KeyedRecord found) ->
-                        target.write("file " + name, Item.ofStored(WholeKey.of(found)));
-                    case RecordDirectory.Content.Malformed(String why) ->
-                        target.write("file " + name, Item.malformed(why));
-                    case RecordDirectory.Content.NoKey _ -> {}
+                Path file = directory.resolve(name);
+                if (name.matches(SUBDIRECTORY + "\\d{1,3}") && Files.isDirectory(file)) {
+                    RecordDirectory ofDatabase = new RecordDirectory(file);
+                    int database = Integer.parseInt(name.substring(SUBDIRECTORY.length()));
+                    for (String each : ofDatabase.names()) {
+                        copy(ofDatabase.read(each, ignores), database, "file " + name + "/" + each, target);
+                    }
+                } else {
+                    copy(files.read(name, ignores), Item.UNNUMBERED, "file " + name, target);
                 }
             }
         };
+    }
+
+    private static void copy(RecordDirectory.Content content, int database, String location, KeyTarget target)
+            throws IOException, CommandFailedException {
+        Optional<Item> item = switch (content) {
+            case RecordDirectory.Content.Found(KeyedRecord found)
+            when database == Item.UNNUMBERED -> Optional.of(new Item.Key(database, WholeKey.of(found)));
+            // A subdirectory has the stored keys of an unsharded database without their prefix.
+            case RecordDirectory.Content.Found(KeyedRecord found) ->
+                StoredItems.read(
+                        WholeKey.of(found).named(Database.UNSHARDED.getFirst().storedPrefix(found.key())),
+                        _ -> database);
+            case RecordDirectory.Content.Malformed(String why) -> Optional.of(Item.malformed(why));
+            case RecordDirectory.Content.NoKey _ -> Optional.empty();
+        };
+        if (item.isPresent()) {
+            target.write(location, item.get());
+        }
     }
 }

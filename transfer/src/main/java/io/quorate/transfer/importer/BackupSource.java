@@ -1,9 +1,9 @@
 package io.quorate.transfer.importer;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.core.collection.CollectionType;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.transfer.Elements;
 import io.quorate.storage.backup.Replay;
@@ -12,27 +12,31 @@ import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.StoredItems;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.function.ToIntFunction;
 
-/** The keys of a backup that have a prefix, followed by their definitions. */
-public record BackupSource(Replay replay, Bytes prefix, Warnings warnings) implements KeySource {
+/**
+ * The keys of a backup, followed by their definitions.
+ *
+ * @param numbers returns the database that receives one of the backup
+ */
+public record BackupSource(Replay replay, ToIntFunction<Database> numbers, Warnings warnings) implements KeySource {
     @Override
     public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
         for (Iterator<KeyedRecord> records = replay.records(); records.hasNext(); ) {
             KeyedRecord each = records.next();
-            int database = replay.isMarked(Databases.of(each.key())) ? Databases.of(each.key()) : 0;
             target.write(
-                    "key " + each.key(),
-                    new Item.Key(database, read(replay, each).named(Databases.clientKey(database, each.key()))));
+                    "key " + Key.text(each.key()) + " in database " + numbers.applyAsInt(Database.of(each.key())),
+                    StoredItems.read(read(replay, each), numbers).orElseThrow());
         }
-        for (Item indexes : StoredIndexes.of(replay.indexes(), prefix, warnings::lose)) {
+        for (Item indexes : StoredIndexes.of(replay.indexes(), replay.scope().name(), numbers, warnings::lose)) {
             target.write(indexes);
         }
-        Item libraries =
-                replay.libraries().map(WholeKey::of).map(Item::ofStored).orElse(null);
+        Item libraries = replay.libraries().map(Item.Libraries::of).orElse(null);
         if (libraries instanceof Item.Rejected damaged) {
             warnings.lose("Warning: the function libraries are not imported: " + damaged.reason() + ".");
         } else if (libraries != null) {

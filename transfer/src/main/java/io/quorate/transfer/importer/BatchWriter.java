@@ -9,7 +9,6 @@ import io.quorate.client.BulkResult;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.ClusterKeys;
-import io.quorate.transfer.cluster.DatabaseMarkers;
 import io.quorate.transfer.cluster.PayloadPipeline;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Warnings;
@@ -23,14 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Writes the batches of an import to a cluster, each key in the first of three ways that gives it a result. Not thread-safe. */
+/** Writes the batches of an import to a cluster, each key in the first of two ways that gives it a result. Not thread-safe. */
 final class BatchWriter implements AutoCloseable {
-    /**
-     * A key under its stored name.
-     *
-     * @param isMarked whether its database must have a marker, even if that is not among the keys
-     */
-    record Entry(String location, WholeKey whole, boolean isMarked) {}
+    /** A key under its stored name. */
+    record Entry(String location, WholeKey whole) {}
 
     /**
      * A TTL does not depend on the cluster's clock, but has a maximum, which an expiry time does not have. The keys of an RDB file
@@ -38,14 +33,19 @@ final class BatchWriter implements AutoCloseable {
      */
     private record Put(WholeKey whole, BatchWriter writer) implements ClusterKeys.Write {
         @Override
-        public Command command() {
+        public Bytes key() {
+            return whole.key();
+        }
+
+        @Override
+        public Command command(Bytes name) {
             long expiresMillis = whole.record().expiresMillis();
             long ttlMillis = Math.max(1, expiresMillis - writer.clockMillis.getAsLong());
             Lifetime lifetime = writer.isRdbFile || ttlMillis > Lifetime.MAX_MILLIS
                     ? ClusterKeys.until(expiresMillis)
                     : new Lifetime.For(ttlMillis);
             Condition condition = writer.options.onlyAbsent() ? new Condition.Absent() : Condition.ALWAYS;
-            return new Command.Put(whole.key(), whole.record().value(), condition, lifetime);
+            return new Command.Put(name, whole.record().value(), condition, lifetime);
         }
 
         @Override
@@ -53,8 +53,6 @@ final class BatchWriter implements AutoCloseable {
             return whole.elements();
         }
     }
-
-    final DatabaseMarkers markers;
 
     /** Known once the input is open. */
     boolean isRdbFile;
@@ -68,18 +66,17 @@ final class BatchWriter implements AutoCloseable {
         this.options = options;
         this.keys = cluster.keys();
         this.clockMillis = clockMillis;
-        this.markers = new DatabaseMarkers(keys.client(), options.dryRun());
+
         this.pipeline = new PayloadPipeline(cluster::redis, warnings::note);
     }
 
-    /** Returns the result of each key. It throws only if a marker cannot be read or written. */
+    /** Returns the result of each key.  */
     Map<Bytes, BulkResult> write(Collection<Entry> batch) throws RequestFailedException {
         Map<Bytes, BulkResult> results = new HashMap<>();
         List<WholeKey> rest = new ArrayList<>();
         for (Entry each : batch) {
-            Optional<BulkResult> decided = markers.prepare(each.whole(), each.isMarked(), !options.onlyAbsent());
-            if (decided.isPresent() || options.dryRun()) {
-                results.put(each.whole().key(), decided.orElse(new BulkResult.Applied(Revision.NONE)));
+            if (options.dryRun()) {
+                results.put(each.whole().key(), new BulkResult.Applied(Revision.NONE));
             } else {
                 rest.add(each.whole());
             }

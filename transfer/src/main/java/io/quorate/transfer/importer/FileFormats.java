@@ -1,5 +1,6 @@
 package io.quorate.transfer.importer;
 
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.text.TextDecoding;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -22,12 +23,10 @@ import java.util.regex.Pattern;
 /**
  * Detects the format of an import file from its first bytes.
  *
- * @param databases called only for an RDB file, because it may ask the cluster
- * @param requiresRdb whether any other format is an error
+ * @param isConverted see {@link DatabaseMapping#converted}; it applies to an RDB file
  * @param laterWrites applies if an RDB file belongs to an append-only file
  */
-public record FileFormats(
-        TextFormats text, AdminClient.Call<DatabaseMapping> databases, boolean requiresRdb, LaterWrites laterWrites) {
+public record FileFormats(TextFormats text, DatabaseMapping databases, boolean isConverted, LaterWrites laterWrites) {
     private static final int HEAD_BYTES = 16_384;
 
     /** The magic bytes of unsupported formats, with advice for each. */
@@ -38,11 +37,12 @@ public record FileFormats(
             "(#TS:\\d+\\r\\n)*\\*\\d+\\r\\n\\$\\d+\\r\\n", AppendOnlyFiles.ONLY_COMMANDS,
             "\\xFF\\xFE\\x00\\x00|\\x00\\x00\\xFE\\xFF", "it is UTF-32; save it as UTF-8");
 
-    KeySource open(Path file, Warnings warnings) throws IOException, RequestFailedException {
+    KeySource open(Path file, AdminClient.Call<Numbering> destination, Warnings warnings)
+            throws IOException, RequestFailedException {
         AppendOnlyFiles.Snapshot base = AppendOnlyFiles.resolve(file, laterWrites);
         InputStream in = Files.newInputStream(base.file());
         try {
-            return open(in, base.file().toString(), base.laterWrites(), warnings);
+            return open(in, base.file().toString(), base.laterWrites(), destination, warnings);
         } catch (IOException | RequestFailedException unreadable) {
             in.close();
             throw unreadable;
@@ -50,7 +50,8 @@ public record FileFormats(
     }
 
     /** Opens a stream, which may be compressed with gzip. The name is its path, or empty. */
-    KeySource open(InputStream in, String name, LaterWrites known, Warnings warnings)
+    KeySource open(
+            InputStream in, String name, LaterWrites known, AdminClient.Call<Numbering> destination, Warnings warnings)
             throws IOException, RequestFailedException {
         BufferedInputStream all = new BufferedInputStream(TextDecoding.decompressed(in));
         all.mark(HEAD_BYTES);
@@ -63,10 +64,7 @@ public record FileFormats(
             }
         }
         if (!RdbReader.SIGNATURE.matcher(bytes).lookingAt()) {
-            if (requiresRdb) {
-                throw new IOException("it is not an RDB file, which --db requires");
-            }
-            return text.open(all, first, name, warnings);
+            return new MappedSource(text.open(all, first, name, warnings), databases, destination.run(), warnings);
         }
         // The only checksum is at the end, and no damaged value should be written before it is reached.
         if (Files.isRegularFile(Path.of(name))) {
@@ -75,6 +73,11 @@ public record FileFormats(
             }
         }
         AppendOnlyFiles.staleness(Path.of(name)).ifPresent(warnings::lose);
-        return new MappedSource(new RdbReader(all, known), databases.run(), warnings);
+        Numbering numbering = destination.run();
+        return new MappedSource(
+                new RdbReader(all, known),
+                isConverted ? databases.converted(numbering) : databases,
+                numbering,
+                warnings);
     }
 }

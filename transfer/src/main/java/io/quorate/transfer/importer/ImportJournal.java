@@ -87,10 +87,6 @@ final class ImportJournal {
         return saved;
     }
 
-    boolean isResumed() {
-        return start.place().number() > 0;
-    }
-
     /** Whether the next record was finished by the interrupted import. */
     boolean isSkipping() {
         return number < start.place().number();

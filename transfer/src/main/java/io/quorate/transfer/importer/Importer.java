@@ -4,12 +4,12 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
-import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
 import io.quorate.client.BulkResult;
-import io.quorate.client.ReadResult;
 import io.quorate.core.collection.BytePacker;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.FileFailure;
@@ -31,8 +31,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +67,7 @@ public final class Importer implements KeyTarget {
      * The result of an import. What it could not keep is in its {@link Warnings}.
      *
      * @param stopped the error that stopped it before the end of the input
+     * @param databases those that have received keys
      * @param sample the first keys
      * @param libraries the number of libraries of functions that were added
      */
@@ -71,9 +75,18 @@ public final class Importer implements KeyTarget {
             ImportCounts counts,
             int exitCode,
             Optional<String> stopped,
-            List<WholeKey> sample,
+            Set<Integer> databases,
+            List<Item.Key> sample,
             int libraries,
-            boolean hasIndexes) {}
+            boolean hasIndexes) {
+        /** Returns the sentence that names the databases, if there are any. */
+        public Optional<String> destination(boolean isDryRun) {
+            return Optional.of("The keys " + (isDryRun ? "would go" : "went") + " to database"
+                            + (databases.size() > 1 ? "s " : " ")
+                            + databases.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ".")
+                    .filter(_ -> !databases.isEmpty());
+        }
+    }
 
     /** Ends the source's {@link KeySource#copyTo}. */
     private static final class StoppedException extends IOException {
@@ -97,7 +110,10 @@ public final class Importer implements KeyTarget {
     private final ImportedDefinitions definitions;
     private final Bytes keyPrefix;
     private final SequencedMap<Bytes, BatchWriter.Entry> batch = new LinkedHashMap<>();
-    private final List<WholeKey> sample = new ArrayList<>();
+    private final List<Item.Key> sample = new ArrayList<>();
+    private final Set<Integer> databases = new TreeSet<>();
+    private final Cluster cluster;
+    private Numbering numbering = Numbering.DEFAULT;
     private long batchBytes;
     private int batchRecords;
     private ImportCounts batchSkipped = ImportCounts.NONE;
@@ -119,6 +135,7 @@ public final class Importer implements KeyTarget {
             LongConsumer progress)
             throws IOException, CommandFailedException {
         this.input = input;
+        this.cluster = cluster;
         this.options = options;
         this.clockMillis = clockMillis;
         this.warnings = warnings;
@@ -130,7 +147,7 @@ public final class Importer implements KeyTarget {
         writer = new BatchWriter(options, cluster, clockMillis, warnings);
         room = new RoomCheck(
                 options.mayEvict() || identity.equals(Cluster.Identity.UNKNOWN) ? Map::of : cluster::evicting,
-                key -> cluster.keys().client().get(key) instanceof ReadResult.Found);
+                cluster.keys()::hasString);
         definitions = new ImportedDefinitions(options, cluster, warnings);
         keyPrefix = Bytes.utf8(options.keyPrefix());
         counts = journal.counts();
@@ -140,7 +157,7 @@ public final class Importer implements KeyTarget {
     public Result run() throws IOException, CommandFailedException {
         String step = "the start";
         try (writer) {
-            copy(input.opener().open(warnings));
+            copy(input.opener().open(this::readNumbering, warnings));
             step = "the function libraries";
             int libraries = definitions.write();
             journal.delete();
@@ -148,7 +165,8 @@ public final class Importer implements KeyTarget {
             boolean isMalformed =
                     counts.malformed() > 0 && (!options.skipMalformed() || counts.malformed() == counts.total());
             int exitCode = isMalformed || counts.refused() > 0 ? ExitCode.USAGE : ExitCode.OK;
-            return new Result(counts, exitCode, Optional.empty(), sample, libraries, definitions.hasIndexes());
+            return new Result(
+                    counts, exitCode, Optional.empty(), databases, sample, libraries, definitions.hasIndexes());
         } catch (RequestFailedException failure) {
             return stopped(new StoppedException(failure.exitCode(), step, failure.getMessage()));
         } catch (StoppedException stopped) {
@@ -157,8 +175,16 @@ public final class Importer implements KeyTarget {
         }
     }
 
+    /** A dry run also works without a cluster. */
+    private Numbering readNumbering() throws RequestFailedException {
+        numbering = options.dryRun()
+                ? cluster.identity().numbering()
+                : cluster.keys().numbering();
+        return numbering;
+    }
+
     private Result stopped(StoppedException cause) {
-        return new Result(counts, cause.exitCode, Optional.ofNullable(cause.getMessage()), sample, 0, false);
+        return new Result(counts, cause.exitCode, Optional.ofNullable(cause.getMessage()), databases, sample, 0, false);
     }
 
     private void copy(KeySource source) throws IOException, CommandFailedException {
@@ -176,7 +202,6 @@ public final class Importer implements KeyTarget {
             write("record " + (journal.number() + 1), Item.fatal(FileFailure.reason(failure)));
         } finally {
             batch.values().forEach(each -> each.whole().close());
-            writer.markers.warnings(journal.isResumed()).forEach(warnings::warn);
         }
     }
 
@@ -211,31 +236,38 @@ public final class Importer implements KeyTarget {
     }
 
     private void add(String location, Item.Key key) throws IOException, CommandFailedException {
-        WholeKey stored = key.stored();
-        Value value = stored.record().value();
-        // With the prefix of its database, an empty name would replace the marker.
-        if (!Databases.fits(0, stored.key())
-                || (key.whole().key().isEmpty() && !Databases.isMarker(stored.key(), value))) {
-            stored.close();
-            write(location, Item.unsupported("a key must have 1 to " + Limits.MAX_KEY_BYTES + " bytes"));
+        Database database = numbering.database(key.database());
+        Bytes given = key.whole().key();
+        Bytes name = keyPrefix.isEmpty() ? given : BytePacker.join(List.of(keyPrefix, given));
+        Bytes stored = database.stored(name);
+        Optional<String> obstacle =
+                numbering.misspelling(database, name, "--db %d").or(() -> obstacle(key.whole(), stored));
+        if (obstacle.isPresent()) {
+            key.discard();
+            write(location, Item.unsupported(obstacle.get()));
             return;
         }
-        if (value.bytes().length() > Limits.MAX_STRING_BYTES) {
-            write(location, Item.unsupported("a value must have at most " + Limits.MAX_STRING_BYTES + " bytes"));
-            return;
-        }
-        WholeKey whole = stored.split();
-        Bytes name = keyPrefix.isEmpty() ? whole.key() : BytePacker.join(List.of(keyPrefix, whole.key()));
-        if (admit(Optional.of(whole), name) && isValid(location, name, whole.record())) {
-            WholeKey renamed = whole.named(name);
-            batch.put(name, new BatchWriter.Entry(location, renamed, key.database() > 0 || !keyPrefix.isEmpty()));
-            batchBytes += name.length() + whole.bytes();
+        WholeKey whole = key.whole().split();
+        if (admit(Optional.of(whole.named(database.stored(given))), stored)
+                && isValid(location, name, whole.record())) {
+            batch.put(stored, new BatchWriter.Entry(location, whole.named(stored)));
+            batchBytes += stored.length() + whole.bytes();
             if (sample.size() < SAMPLE_KEYS) {
-                sample.add(renamed);
+                sample.add(new Item.Key(key.database(), whole.named(name)));
             }
         } else {
             whole.close();
         }
+    }
+
+    private static Optional<String> obstacle(WholeKey whole, Bytes stored) {
+        if (whole.key().length() > Limits.MAX_KEY_BYTES) {
+            return Optional.of("a key must have at most " + Limits.MAX_KEY_BYTES + " bytes");
+        } else if (whole.record().value().bytes().length() > Limits.MAX_STRING_BYTES) {
+            return Optional.of("a value must have at most " + Limits.MAX_STRING_BYTES + " bytes");
+        }
+        return Optional.of("the key is reserved for the progress of a migration")
+                .filter(_ -> !Key.isKey(stored));
     }
 
     /** Passes a record, after writing a batch that it does not fit. Returns false if an interrupted import has finished it. */
@@ -304,7 +336,7 @@ public final class Importer implements KeyTarget {
                 commit(writer.write(batch.values()));
             }
         } catch (RequestFailedException failure) {
-            throw new StoppedException(failure.exitCode(), "the marker of a Redis database", failure.getMessage());
+            throw new StoppedException(failure.exitCode(), "the next batch", failure.getMessage());
         }
         keys.forEach(WholeKey::close);
         batch.clear();
@@ -319,8 +351,11 @@ public final class Importer implements KeyTarget {
         StoppedException first = null;
         for (BatchWriter.Entry each : batch.values()) {
             try {
-                ClusterKeys.revision(
-                        Objects.requireNonNull(results.get(each.whole().key())));
+                Bytes key = each.whole().key();
+                if (ClusterKeys.revision(Objects.requireNonNull(results.get(key)))
+                        .isPresent()) {
+                    databases.add(numbering.number(Database.of(key)));
+                }
             } catch (RequestFailedException failure) {
                 if (failure.isInvalidRequest()) {
                     printError(each.location(), failure.getMessage());

@@ -1,41 +1,38 @@
 package io.quorate.transfer.importer;
 
-import io.quorate.api.Bytes;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.KeyTarget;
+import io.quorate.transfer.key.StoredItems;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.rdb.RdbReader;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Moves the items of an RDB file or of a Redis server to the databases that receive them, and omits the others. */
+/** Moves the items of an input to the databases that receive them, and omits the others. Not thread-safe. */
 final class MappedSource implements KeySource {
     /** The omitted databases that are named. */
     private static final int MAX_OMITTED = 256;
 
     private final KeySource source;
     private final DatabaseMapping mapping;
+    private final Numbering destination;
     private final Warnings warnings;
     private final Set<Integer> used = new TreeSet<>();
 
-    /** The first key that goes to database 0, by the database whose prefix it has. */
-    private final Map<Integer, Bytes> prefixed = new TreeMap<>();
-
-    MappedSource(KeySource source, DatabaseMapping mapping, Warnings warnings) {
+    MappedSource(KeySource source, DatabaseMapping mapping, Numbering destination, Warnings warnings) {
         this.source = source;
         this.mapping = mapping;
+        this.destination = destination;
         this.warnings = warnings;
     }
 
@@ -46,56 +43,70 @@ final class MappedSource implements KeySource {
     @Override
     public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
         try {
-            source.copyTo(item -> {
-                switch (item) {
-                    case Item.Key(int database, WholeKey whole) -> copy(item, database, whole.key(), target);
-                    case Item.Rejected rejected -> copy(item, rejected.database(), rejected.key(), target);
-                    case Item.Libraries _ -> target.write("a function library", item);
-                    case Item.Indexes(int database, IndexCatalog catalog, List<String> losses) -> {
-                        for (int to : mapping.target(database).stream().toArray()) {
-                            target.write(new Item.Indexes(to, catalog, losses));
-                        }
-                    }
+            source.copyTo(new KeyTarget() {
+                @Override
+                public void write(Item item) throws IOException, CommandFailedException {
+                    copy(location(item), item, target);
+                }
+
+                @Override
+                public void write(String location, Item item) throws IOException, CommandFailedException {
+                    copy(location, item, target);
                 }
             });
         } finally {
-            report();
+            List<Integer> databases = List.copyOf(used);
+            mapping.warnings(databases).forEach(warnings::lose);
+            mapping.advice(databases).forEach(warnings::note);
+            if (destination.sharded() == 0 && (source instanceof RdbReader || source instanceof RedisScan)) {
+                mapping.suggestion(databases).ifPresent(warnings::note);
+            }
         }
     }
 
-    private void copy(Item item, int database, Bytes key, KeyTarget target) throws IOException, CommandFailedException {
-        if (database < Databases.COUNT || used.size() < Databases.COUNT + MAX_OMITTED) {
+    private static String location(Item item) {
+        return switch (item) {
+            case Item.Key(int database, WholeKey whole) -> "key " + whole.key() + " in database " + database;
+            case Item.Rejected rejected ->
+                (rejected.key().isEmpty() ? "" : "key " + rejected.key() + " in ") + "database " + rejected.database();
+            case Item.Indexes _, Item.Libraries _ -> "a function library or search index";
+        };
+    }
+
+    private void copy(String location, Item item, KeyTarget target) throws IOException, CommandFailedException {
+        Optional<Item> numbered = item instanceof Item.Key(int database, WholeKey whole) && database == Item.UNNUMBERED
+                ? StoredItems.read(whole, this::number)
+                : Optional.of(item);
+        Optional<Item> moved = numbered.flatMap(this::moved);
+        if (moved.isPresent()) {
+            target.write(location, moved.get());
+        } else {
+            item.discard();
+        }
+    }
+
+    private int number(Database stored) {
+        return stored.isSharded() ? mapping.unnumbered().orElse(destination.sharded()) : destination.number(stored);
+    }
+
+    private Optional<Item> moved(Item item) {
+        return switch (item) {
+            case Item.Key(int database, WholeKey whole) -> target(database).map(to -> new Item.Key(to, whole));
+            case Item.Indexes(int database, IndexCatalog catalog, List<String> losses) ->
+                mapping.target(database).stream()
+                        .<Item>mapToObj(to -> new Item.Indexes(to, catalog, losses))
+                        .findFirst();
+            case Item.Rejected rejected
+            when rejected.database() != Item.UNNUMBERED ->
+                target(rejected.database()).map(_ -> item);
+            case Item.Rejected _, Item.Libraries _ -> Optional.of(item);
+        };
+    }
+
+    private Optional<Integer> target(int database) {
+        if (database < Database.COUNT || used.size() < Database.COUNT + MAX_OMITTED) {
             used.add(database);
         }
-        int to = mapping.target(database).orElse(-1);
-        boolean isMarker = item instanceof Item.Key(int _, WholeKey whole)
-                && whole.record().value().equals(Databases.MARKER);
-        if (to < 0 || (to == 0 && isMarker)) {
-            item.discard();
-            return;
-        }
-        if (to == 0) {
-            prefixed.putIfAbsent(Databases.of(key), key);
-        }
-        Bytes stored = Databases.stored(to, key);
-        String location = key.isEmpty() ? "database " + database : "key " + stored;
-        if (ReservedKeys.matches(stored)) {
-            item.discard();
-            target.write(location, Item.unsupported("the key is reserved"));
-        } else {
-            target.write(location, item instanceof Item.Key(int _, WholeKey whole) ? new Item.Key(to, whole) : item);
-        }
-    }
-
-    private void report() {
-        List<Integer> databases = List.copyOf(used);
-        mapping.warnings(databases).forEach(warnings::lose);
-        prefixed.forEach((to, key) -> {
-            if (to > 0 && databases.stream().map(mapping::target).anyMatch(OptionalInt.of(to)::equals)) {
-                warnings.warn("Warning: the keys with the prefix " + Databases.prefix(to) + " become keys of database "
-                        + to + ". The first of these keys: " + key + ".");
-            }
-        });
-        mapping.advice(databases, !prefixed.isEmpty()).forEach(warnings::note);
+        return mapping.target(database).stream().boxed().findFirst();
     }
 }

@@ -7,7 +7,7 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.search.IndexCatalog;
@@ -85,9 +85,10 @@ final class RedisScan implements KeySource {
             return;
         }
         Map<String, String> info = redis.section("default");
-        redis.databases().forEach(database -> unread.add(redis.swapped(database)));
+        unread.addAll(redis.databases());
         if (ServerIndexes.isQuorate(redis) && mapping.includesOthers()) {
             unread.addAll(ServerIndexes.databases(redis));
+            redis.select(0);
         }
         if ("down".equals(info.get("master_link_status"))) {
             warnings.lose("Warning: this replica is not connected to its primary, so its keys may be out of date.");
@@ -104,7 +105,7 @@ final class RedisScan implements KeySource {
     /** Looks into each database, and returns whether the server has allowed that. */
     private boolean findDatabases() throws IOException, CommandFailedException {
         boolean isAllowed = true;
-        for (int database = 1; database < Databases.COUNT; database++) {
+        for (int database = 1; database < Database.COUNT; database++) {
             if (redis.attempt("SELECT", database) instanceof Reply.ErrorReply(String refused)) {
                 isAllowed = refused.contains("out of range");
                 break;
@@ -127,13 +128,9 @@ final class RedisScan implements KeySource {
         try (redis;
                 values) {
             for (int database : unread) {
-                boolean isRead = mapping.target(database).isPresent();
-                if (isRead && !select(database, target)) {
-                    continue;
-                }
-                // The name of a marker is empty in its database.
-                target.write(new Item.Key(database, WholeKey.of(Bytes.EMPTY, Databases.MARKER, Record.NEVER)));
-                if (isRead) {
+                if (mapping.target(database).isEmpty()) {
+                    target.write(Item.unsupported(database, Bytes.EMPTY, "it is omitted"));
+                } else if (select(database, target)) {
                     copyIndexes(target);
                     copyKeys(target);
                 }

@@ -2,7 +2,7 @@ package io.quorate.transfer.importer;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.SizeLimit;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
 import io.quorate.transfer.key.WholeKey;
@@ -27,16 +27,16 @@ final class RoomCheck {
     /** The keys of a batch that are looked up. */
     private static final int MAX_SAMPLES = 64;
 
-    private final Supplier<Map<Integer, EvictingDatabase>> cluster;
+    private final Supplier<Map<Database, EvictingDatabase>> cluster;
     private final Predicate<Bytes> exists;
 
     /** What has been written since {@link #databases} were counted. */
-    private final Map<Integer, Long> addedBytes = new TreeMap<>();
+    private final Map<Database, Long> addedBytes = new TreeMap<>();
 
-    private @Nullable Map<Integer, EvictingDatabase> databases;
+    private @Nullable Map<Database, EvictingDatabase> databases;
     private boolean isExceeded;
 
-    RoomCheck(Supplier<Map<Integer, EvictingDatabase>> cluster, Predicate<Bytes> exists) {
+    RoomCheck(Supplier<Map<Database, EvictingDatabase>> cluster, Predicate<Bytes> exists) {
         this.cluster = cluster;
         this.exists = exists;
     }
@@ -52,7 +52,7 @@ final class RoomCheck {
     }
 
     private boolean fits(List<WholeKey> keys) {
-        Map<Integer, List<WholeKey>> limited = limited(keys);
+        Map<Database, List<WholeKey>> limited = limited(keys);
         boolean hasWritten = !addedBytes.isEmpty();
         limited.forEach((database, batch) -> addedBytes.merge(database, bytes(batch), Long::sum));
         if (isExceeded || overfull().isEmpty()) {
@@ -61,7 +61,7 @@ final class RoomCheck {
         // The estimate has also counted the keys that were replaced.
         if (hasWritten) {
             Pause.millis(COUNT_DELAY_MILLIS);
-            Map<Integer, EvictingDatabase> counted = cluster.get();
+            Map<Database, EvictingDatabase> counted = cluster.get();
             if (databases != null && counted.keySet().containsAll(databases.keySet())) {
                 databases = counted;
             } else {
@@ -84,10 +84,10 @@ final class RoomCheck {
                         database.limit().maxBytes());
     }
 
-    private Map<Integer, List<WholeKey>> limited(List<WholeKey> keys) {
-        Map<Integer, List<WholeKey>> byDatabase = keys.stream()
-                .collect(Collectors.groupingBy(each -> Databases.of(each.key()), TreeMap::new, Collectors.toList()));
-        byDatabase.remove(0);
+    private Map<Database, List<WholeKey>> limited(List<WholeKey> keys) {
+        Map<Database, List<WholeKey>> byDatabase = keys.stream()
+                .collect(Collectors.groupingBy(each -> Database.of(each.key()), TreeMap::new, Collectors.toList()));
+        byDatabase.remove(Database.SHARDED);
         if (databases == null && !byDatabase.isEmpty()) {
             databases = cluster.get();
         }

@@ -5,8 +5,8 @@ import static io.quorate.transfer.redis.Resp.list;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.search.IndexCatalog;
@@ -56,17 +56,11 @@ public final class ServerIndexes {
                 || !server.info("valkey_version").isEmpty();
     }
 
-    /** Returns the databases of Quorate that have indexes, which INFO omits if they have no keys. Database 0 must be selected. */
+    /** Returns the databases of Quorate that have indexes, which INFO omits if they have no keys.  */
     public static List<Integer> databases(RespClient quorate) throws IOException {
-        List<List<?>> commands = new ArrayList<>();
-        for (int database = Databases.COUNT - 1; database >= 0; database--) {
-            commands.addAll(List.of(List.of("SELECT", database), List.of("FT._LIST")));
-        }
-        List<Reply> replies = quorate.pipeline(commands, each -> each).reversed();
-        return IntStream.range(0, Databases.COUNT)
-                .filter(database -> !list(replies.get(2 * database)).isEmpty()
-                        && !(replies.get(2 * database + 1) instanceof Reply.ErrorReply))
-                .boxed()
+        return quorate.inEach(IntStream.range(0, Database.COUNT).boxed().toList(), "FT._LIST").entrySet().stream()
+                .filter(listed -> !list(listed.getValue()).isEmpty())
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

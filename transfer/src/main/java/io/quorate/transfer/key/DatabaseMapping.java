@@ -1,7 +1,7 @@
 package io.quorate.transfer.key;
 
-import io.quorate.core.cluster.RedisConfig;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import java.util.List;
@@ -17,41 +17,41 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which databases of a Redis server an import or migration reads, and which database of the cluster receives each. For an export,
- * the cluster is the source. Its databases have the numbers under which they are stored.
+ * Which databases a transfer reads, and which receives each. All numbers are those that clients use.
  *
  * @param targets the destination of each source database
- * @param includesOthers whether all other databases are imported too, each under its own number
+ * @param includesOthers whether all other databases are read too, and keep their numbers
  * @param isDefault whether no option has chosen where the keys go
- * @param swapped the destination that changes places with 0
+ * @param unnumbered the database of the keys for which the input names none, if that is not the sharded one
  */
-public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOthers, boolean isDefault, int swapped) {
+public record DatabaseMapping(
+        Map<Integer, Integer> targets, boolean includesOthers, boolean isDefault, OptionalInt unnumbered) {
+    public static final DatabaseMapping ALL = new DatabaseMapping(Map.of(0, 0), true, true, OptionalInt.empty());
+
     /** The default of the setting {@code databases} of Redis. */
     public static final int REDIS_DATABASES = 16;
 
-    private static final Pattern PAIR = Pattern.compile("(\\d{1,9}):(\\d{1,9})");
+    private static final Pattern PAIR = Pattern.compile("(?:(\\d{1,9}):)?(\\d{1,9})");
 
     /**
-     * Returns the mapping without {@code --db}.
+     * Parses the values of {@code --db}, if there are any. {@code N} stands for {@code N:N}.
      *
      * @param selected the database of the source's URL
-     * @param isConverted whether the keys get a prefix or become JSON, which applies to one database
      */
-    public static DatabaseMapping of(Optional<Integer> selected, boolean isConverted) {
-        return new DatabaseMapping(Map.of(selected.orElse(0), 0), selected.isEmpty() && !isConverted, !isConverted, 0);
-    }
-
-    /** Parses the values of {@code --db}, if there are any. */
     public static DatabaseMapping parse(Optional<Integer> selected, List<String> pairs) throws CommandFailedException {
         Map<Integer, Integer> targets = new TreeMap<>();
+        OptionalInt unnumbered = OptionalInt.empty();
         for (String pair : pairs) {
             Matcher numbers = PAIR.matcher(pair);
-            if (!numbers.matches() || Integer.parseInt(numbers.group(2)) >= Databases.COUNT) {
-                throw CommandFailedException.usage("--db must be FROM:TO, such as 0:1, where TO is at most "
-                        + (Databases.COUNT - 1) + ", not '" + Printable.of(pair) + "'.");
+            if (!numbers.matches() || !Numbering.isValid(Integer.parseInt(numbers.group(2)))) {
+                throw CommandFailedException.usage("--db must be N or FROM:TO, such as 0:1, where N and TO are at most "
+                        + (Database.COUNT - 1) + ", not '" + Printable.of(pair) + "'.");
             }
-            int from = Integer.parseInt(numbers.group(1));
             int to = Integer.parseInt(numbers.group(2));
+            int from = numbers.group(1) == null ? selected.orElse(to) : Integer.parseInt(numbers.group(1));
+            if (numbers.group(1) == null && pairs.size() == 1) {
+                unnumbered = OptionalInt.of(to);
+            }
             if (targets.containsKey(from) || targets.containsValue(to)) {
                 throw CommandFailedException.usage(
                         "--db " + pair + " repeats a database. Each can be the source once, and the destination once.");
@@ -63,28 +63,28 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
             }
             targets.put(from, to);
         }
-        return pairs.isEmpty() ? of(selected, false) : new DatabaseMapping(targets, false, false, 0);
+        return pairs.isEmpty()
+                ? selected.map(from -> new DatabaseMapping(Map.of(from, 0), false, true, OptionalInt.empty()))
+                        .orElse(ALL)
+                : new DatabaseMapping(targets, false, false, unnumbered);
     }
 
-    /** Reads the cluster's side as its clients' numbers. That applies to a default mapping, and with the profile to all. */
-    public DatabaseMapping in(int redisDatabase, boolean isExport) {
-        if (isDefault) {
-            return new DatabaseMapping(targets, includesOthers, true, redisDatabase);
-        }
-        Map<Integer, Integer> stored = new TreeMap<>();
-        targets.forEach((from, to) -> stored.put(
-                isExport ? RedisConfig.swapped(from, redisDatabase) : from,
-                isExport ? to : RedisConfig.swapped(to, redisDatabase)));
-        return new DatabaseMapping(stored, false, false, 0);
+    /** Returns the mapping for keys that get a prefix or become JSON. By default, the sharded database receives one database. */
+    public DatabaseMapping converted(Numbering destination) {
+        return isDefault
+                ? new DatabaseMapping(Map.of(firstSource(), destination.sharded()), false, false, unnumbered)
+                : this;
+    }
+
+    public int firstSource() {
+        return targets.keySet().iterator().next();
     }
 
     /** Returns the destination of a database, unless it is omitted. */
     public OptionalInt target(int source) {
-        if (!targets.containsKey(source) && !(includesOthers && source < Databases.COUNT)) {
-            return OptionalInt.empty();
-        }
-        int target = targets.getOrDefault(source, source);
-        return OptionalInt.of(RedisConfig.swapped(target, swapped));
+        return targets.containsKey(source) || (includesOthers && Numbering.isValid(source))
+                ? OptionalInt.of(targets.getOrDefault(source, source))
+                : OptionalInt.empty();
     }
 
     /** Returns the destination of each database to read, given those that have keys. */
@@ -99,41 +99,38 @@ public record DatabaseMapping(Map<Integer, Integer> targets, boolean includesOth
     public Stream<String> warnings(List<Integer> used) {
         return allOmitted(used)
                 .filter(_ -> includesOthers)
-                .map(text -> "Warning: the cluster has only the databases 0 to " + (Databases.COUNT - 1) + ". " + text);
+                .map(text -> "Warning: the cluster has only the databases 0 to " + (Database.COUNT - 1) + ". " + text);
     }
 
-    /** Names the databases that an import has omitted on request, and suggests a better mapping. */
-    public List<String> advice(List<Integer> used, boolean hasKeysForDatabase0) {
-        return Stream.concat(
-                        allOmitted(used).filter(_ -> !includesOthers),
-                        suggestion(used).filter(_ -> hasKeysForDatabase0).stream())
-                .toList();
+    /** Names the databases that an import has omitted on request. */
+    public Stream<String> advice(List<Integer> used) {
+        return allOmitted(used).filter(_ -> !includesOthers);
     }
 
     private Stream<String> allOmitted(List<Integer> used) {
         return used.stream()
                 .filter(database -> target(database).isEmpty())
                 .map(database -> "Database %d also has keys. To import them, use --db %1$d:%s."
-                        .formatted(database, database < Databases.COUNT ? database : "N"));
+                        .formatted(database, database < Database.COUNT ? database : "N"));
     }
 
-    /** Returns the advice for an import that has put keys into database 0, unless the user has chosen that. */
+    /** Returns the advice for a cluster whose database 0 is sharded, unless the user has chosen where the keys go. */
     public Optional<String> suggestion(List<Integer> used) {
-        if (!isDefault || swapped != 0) {
+        int source = firstSource();
+        if (!isDefault || !used.contains(source)) {
             return Optional.empty();
         }
-        int source = targets.keySet().iterator().next();
         SortedMap<Integer, Integer> better = resolve(used);
-        int target = IntStream.concat(IntStream.of(source), IntStream.range(1, Databases.COUNT))
-                .filter(database -> database > 0 && database < Databases.COUNT && !better.containsValue(database))
+        int target = IntStream.concat(IntStream.of(source), IntStream.range(1, Database.COUNT))
+                .filter(database -> database > 0 && database < Database.COUNT && !better.containsValue(database))
                 .findFirst()
                 .orElse(1);
         better.put(source, target);
         String pairs = better.entrySet().stream()
                 .map(each -> each.getKey() + ":" + each.getValue())
                 .collect(Collectors.joining(","));
-        return Optional.of("Without REDIS_DATABASE on the workers, the keys of database " + source
-                + " go to database 0, which is sharded. For an application"
+        return Optional.of("The keys of database " + source
+                + " go to database 0, which is sharded in this cluster. For an application"
                 + " whose URL ends in /" + target + ", as job queues and most scripts require, import with --db "
                 + pairs + ".");
     }

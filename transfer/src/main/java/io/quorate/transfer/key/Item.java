@@ -1,11 +1,8 @@
 package io.quorate.transfer.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.resp.function.FunctionDump;
 import java.io.IOException;
@@ -15,15 +12,13 @@ import java.util.Optional;
 /** What a {@link KeySource} yields, and a {@link KeyTarget} takes. */
 public sealed interface Item {
     /**
-     * A key under the name that it has in its database. A source that knows only stored names yields them in database 0, in
-     * which the two are the same.
+     * In place of the number of a database, in an item of an input that names none. Such a key is one of the {@link
+     * StoredItems}.
      */
-    record Key(int database, WholeKey whole) implements Item {
-        @Override
-        public WholeKey stored() {
-            return whole.named(Databases.stored(database, whole.key()));
-        }
-    }
+    int UNNUMBERED = -1;
+
+    /** A key under its name, and the clients' number of its database. */
+    record Key(int database, WholeKey whole) implements Item {}
 
     /**
      * The definitions of the search indexes of a database.
@@ -31,32 +26,37 @@ public sealed interface Item {
      * @param warnings name what the source has, but the catalog lacks
      */
     record Indexes(int database, IndexCatalog catalog, List<String> warnings) implements Item {
-        @Override
-        public WholeKey stored() {
-            return WholeKey.of(Databases.stored(database, ReservedKeys.INDEXES), catalog.encode(), Record.NEVER);
-        }
-
-        /** Decodes the key in which they are stored. */
-        public static Indexes of(Bytes key, Value value) {
-            Optional<IndexCatalog> catalog = IndexCatalog.decode(value);
+        /** Decodes an {@link IndexCatalog}. */
+        public static Indexes of(int database, Bytes encoded) {
+            Optional<IndexCatalog> catalog = IndexCatalog.decode(Value.raw(encoded, IndexCatalog.CONTENT_TYPE));
             return new Indexes(
-                    Databases.of(key),
+                    database,
                     catalog.orElseGet(IndexCatalog::empty),
                     catalog.isPresent()
                             ? List.of()
-                            : List.of("Warning: the search indexes in " + key
-                                    + " are left out, because it is damaged or belongs to a newer release."));
+                            : List.of(
+                                    "Warning: the search indexes of database " + database
+                                            + " are left out, because their definitions are damaged or belong to a newer release."));
         }
     }
 
     /** The source code of libraries of functions. */
     record Libraries(List<Bytes> sources) implements Item {
-        @Override
-        public WholeKey stored() throws IOException {
+        /** Returns the payload of FUNCTION DUMP. */
+        public Bytes dump() throws IOException {
             try {
-                return WholeKey.of(ReservedKeys.FUNCTIONS, FunctionDump.encode(sources), Record.NEVER);
+                return FunctionDump.encode(sources);
             } catch (CommandException tooLarge) {
                 throw new IOException(tooLarge.getMessage(), tooLarge);
+            }
+        }
+
+        /** The inverse of {@link #dump}. */
+        public static Item of(Bytes dump) {
+            try {
+                return new Libraries(FunctionDump.decode(dump));
+            } catch (CommandException damaged) {
+                return malformed("the value is not a payload of FUNCTION DUMP");
             }
         }
     }
@@ -66,12 +66,7 @@ public sealed interface Item {
      *
      * @param key empty if it is unknown
      */
-    record Rejected(int database, Bytes key, String reason, Cause cause) implements Item {
-        @Override
-        public WholeKey stored() throws IOException {
-            throw new IOException(reason);
-        }
-    }
+    record Rejected(int database, Bytes key, String reason, Cause cause) implements Item {}
 
     /** Why an item is {@link Rejected}. */
     enum Cause {
@@ -85,38 +80,20 @@ public sealed interface Item {
         FATAL
     }
 
-    /** Returns the key in which a cluster stores the item, if there is one. Definitions are stored as reserved keys. */
-    WholeKey stored() throws IOException;
-
-    /** The inverse of {@link #stored}. */
-    static Item ofStored(WholeKey whole) {
-        Value value = whole.record().value();
-        if (value.contentType().equals(IndexCatalog.CONTENT_TYPE) && ReservedKeys.holdsIndexes(0, whole.key())) {
-            return Indexes.of(whole.key(), value);
-        }
-        try {
-            return whole.key().equals(ReservedKeys.FUNCTIONS)
-                    ? new Libraries(FunctionDump.decode(value.bytes()))
-                    : new Key(0, whole);
-        } catch (CommandException damaged) {
-            return malformed("the value is not a payload of FUNCTION DUMP");
-        }
-    }
-
     static Rejected unsupported(int database, Bytes key, String reason) {
         return new Rejected(database, key, reason, Cause.UNSUPPORTED);
     }
 
     static Rejected unsupported(String reason) {
-        return unsupported(0, Bytes.EMPTY, reason);
+        return unsupported(UNNUMBERED, Bytes.EMPTY, reason);
     }
 
     static Rejected malformed(String reason) {
-        return new Rejected(0, Bytes.EMPTY, reason, Cause.MALFORMED);
+        return new Rejected(UNNUMBERED, Bytes.EMPTY, reason, Cause.MALFORMED);
     }
 
     static Rejected fatal(String reason) {
-        return new Rejected(0, Bytes.EMPTY, reason, Cause.FATAL);
+        return new Rejected(UNNUMBERED, Bytes.EMPTY, reason, Cause.FATAL);
     }
 
     /** Closes a key that no target takes. */

@@ -5,6 +5,7 @@ import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
@@ -41,7 +42,8 @@ public record KeyDump(Bytes payload, long expiresMillis, String error) {
         return server.isAtLeast(7, 0, 0) ? "PEXPIRETIME" : "PTTL";
     }
 
-    public static KeyDump read(RespClient server, int database, Bytes key) throws IOException, CommandFailedException {
+    public static KeyDump read(RespClient server, Database database, Bytes key)
+            throws IOException, CommandFailedException {
         server.select(database);
         request(server, key);
         return read(server);

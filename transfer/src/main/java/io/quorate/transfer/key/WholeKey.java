@@ -10,7 +10,7 @@ import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.Checksums;
 import io.quorate.core.collection.CompactSize;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.ValueWriter;
@@ -160,7 +160,7 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
     public long compactBytes() {
         return CompactSize.KEY_BYTES
                 + key.length()
-                - Databases.prefix(Databases.of(key)).length()
+                - Database.of(key).prefix().length()
                 + elements.map(ElementSpool::compactBytes).orElseGet(() -> CompactSize.ofValue(record.value()));
     }
 

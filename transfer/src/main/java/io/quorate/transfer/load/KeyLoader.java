@@ -5,6 +5,7 @@ import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.rdb.Payload;
@@ -80,7 +81,8 @@ record KeyLoader(CommandPipeline pipeline, Optional<PostponedExpiry> expiry, Pat
             return WholeKey.decode(
                     key, expiresMillis, new ElementSpool(spoolDirectory), sink -> Payload.decode(payload, sink));
         } catch (RdbException rejected) {
-            throw unsupported(file, new DatabaseKey(0, key).toString(), String.valueOf(rejected.getMessage()));
+            throw unsupported(
+                    file, new DatabaseKey(Database.SHARDED, key).toString(), String.valueOf(rejected.getMessage()));
         }
     }
 

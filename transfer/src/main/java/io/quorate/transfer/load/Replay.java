@@ -3,8 +3,8 @@ package io.quorate.transfer.load;
 import static io.quorate.transfer.redis.Resp.arguments;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.core.redis.Errors;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.LeaderCommands;
@@ -155,7 +155,8 @@ final class Replay {
                 }
             }
             case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) ->
-                throw KeyLoader.unsupported(file, new DatabaseKey(database, key) + " of database " + database, reason);
+                throw KeyLoader.unsupported(
+                        file, new DatabaseKey(Database.SHARDED, key) + " of database " + database, reason);
             case Item.Key(int database, WholeKey whole) -> {
                 loader.load(loadedAs(database), whole);
                 keys++;
@@ -214,7 +215,7 @@ final class Replay {
                         .orElseThrow(() -> CommandPipeline.explain(file, command, Errors.NO_SCRIPT.text()));
                 pipeline.add(database, expiry.ofCommand("EVAL", call));
                 // The script may select any database.
-                pipeline.written.set(0, Databases.COUNT);
+                pipeline.written.set(0, Database.COUNT);
             }
             default -> {
                 Optional<Arguments> definition = IndexCopier.ofPropagated(command);

@@ -1,8 +1,8 @@
 package io.quorate.transfer.load;
 
 import io.quorate.api.Limits;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
-import io.quorate.core.redis.Databases;
 import io.quorate.platform.heap.HeapLimits;
 import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.transfer.rdb.RdbReader;
@@ -98,7 +98,7 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
         }
         return new ReplayPlan(
                 parts,
-                IntStream.range(0, Databases.COUNT)
+                IntStream.range(0, Database.COUNT)
                         .mapToObj(scan.origins::indexOf)
                         .toList(),
                 scan.hasCommands);
@@ -126,10 +126,10 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
     /** Returns the number of a database, if a cluster has it. */
     static int database(Path file, Object number) throws LoadException {
         String text = number.toString();
-        if (!text.matches("\\d{1,3}") || Integer.parseInt(text) >= Databases.COUNT) {
+        if (!text.matches("\\d{1,3}") || Integer.parseInt(text) >= Database.COUNT) {
             throw new LoadException(
                     file,
-                    "it uses database " + text + ", but the highest is " + (Databases.COUNT - 1),
+                    "it uses database " + text + ", but the highest is " + (Database.COUNT - 1),
                     "start Redis on these files, move the keys with SWAPDB, and run SAVE and BGREWRITEAOF");
         }
         return Integer.parseInt(text);
@@ -137,7 +137,7 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
 
     private static final class Scan {
         /** For each database, the number that its keys had at the beginning. */
-        List<Integer> origins = IntStream.range(0, Databases.COUNT).boxed().toList();
+        List<Integer> origins = IntStream.range(0, Database.COUNT).boxed().toList();
 
         boolean hasCommands;
 

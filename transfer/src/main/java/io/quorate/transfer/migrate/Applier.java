@@ -2,6 +2,7 @@ package io.quorate.transfer.migrate;
 
 import static io.quorate.transfer.redis.Resp.text;
 
+import io.quorate.core.key.Database;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.redis.rdb.RdbException;
@@ -87,7 +88,7 @@ final class Applier implements AutoCloseable {
             // Changes may have been replayed onto evicted keys, which nothing has counted.
             throw new ResyncException("release 0.5.0 or earlier began this copy");
         }
-        for (int database : state.databases()) {
+        for (Database database : state.databases()) {
             target.claim(database);
         }
         List<ReplicaLink> links = replication.links();

@@ -1,6 +1,7 @@
 package io.quorate.transfer.migrate;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.redis.RespClient;
@@ -34,7 +35,7 @@ public final class Comparison implements AutoCloseable {
     private final Route route;
     private final ControlClient migration;
     private final Consumer<Difference> report;
-    private final Set<Integer> databases = new TreeSet<>();
+    private final Set<Database> databases = new TreeSet<>();
     private final Primaries redis;
     private final RespClient worker;
     private final List<Bytes> suspects = new ArrayList<>();
@@ -54,7 +55,7 @@ public final class Comparison implements AutoCloseable {
                 .filter(running -> running.identity().equals(route.identity()))
                 .isPresent();
         if (isFollowed) {
-            databases.addAll(migration.awaitSync(notes).databases());
+            migration.awaitSync(notes).databases().forEach(code -> databases.add(new Database(code)));
         } else {
             boolean hasAll = route.isComplete() && !route.isReverse();
             databases.addAll((hasAll ? route.databases().headMap(1) : route.databases()).values());
@@ -62,28 +63,28 @@ public final class Comparison implements AutoCloseable {
                     + ", so keys that are being written will differ.");
         }
         for (int database : route.redis().databases()) {
-            route.storedOf(database).ifPresent(databases::add);
+            route.quorateOf(database).ifPresent(databases::add);
         }
         redis = new Primaries(route);
         worker = route.quorate().connect();
     }
 
     public Result run(LongConsumer progress) throws IOException, CommandFailedException {
-        for (int stored :
+        for (Database database :
                 route.databases().values().stream().filter(databases::contains).toList()) {
-            worker.select(stored);
-            redis.scan(stored, page -> {
+            worker.select(database);
+            redis.scan(database, page -> {
                 Iterator<String> found = differences(page).iterator();
                 page.stream().filter(_ -> !found.next().isEmpty()).forEach(suspects::add);
-                recheck(stored, RespClient.PIPELINE_KEYS);
+                recheck(database, RespClient.PIPELINE_KEYS);
                 keys += page.size();
                 progress.accept(keys);
             });
-            worker.scan(stored, page -> {
-                suspects.addAll(redis.filter(stored, page, false));
-                recheck(stored, RespClient.PIPELINE_KEYS);
+            worker.scan(database, page -> {
+                suspects.addAll(redis.filter(database, page, false));
+                recheck(database, RespClient.PIPELINE_KEYS);
             });
-            recheck(stored, 1);
+            recheck(database, 1);
         }
         return new Result(keys, differences, evicted);
     }
@@ -103,12 +104,12 @@ public final class Comparison implements AutoCloseable {
     }
 
     /** Decides on the suspects, if there are at least this many. */
-    private void recheck(int stored, int minimum) throws IOException, CommandFailedException {
+    private void recheck(Database database, int minimum) throws IOException, CommandFailedException {
         if (suspects.size() < minimum) {
             return;
         }
         var request = new ControlSocket.Recheck(
-                stored, suspects.stream().map(Bytes::toArray).toList());
+                database.code(), suspects.stream().map(Bytes::toArray).toList());
         String[] found = isFollowed ? migration.ask(request, String[].class).orElseThrow(migration::notRunning) : null;
         for (int at = 0; at < suspects.size(); at++) {
             String difference =
@@ -117,7 +118,7 @@ public final class Comparison implements AutoCloseable {
                 evicted++;
             } else if (!difference.isEmpty()) {
                 differences++;
-                report.accept(new Difference(route.redisOf(stored).orElseThrow(), suspects.get(at), difference));
+                report.accept(new Difference(route.redisOf(database).orElseThrow(), suspects.get(at), difference));
             }
         }
         suspects.clear();

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The Unix domain socket in the state directory, through which other commands reach a running migration. A connection
- * carries one request and its response, in JSON.
+ * carries one request and its response, in JSON. Databases of Quorate are sent as their codes.
  */
 final class ControlSocket implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 8;

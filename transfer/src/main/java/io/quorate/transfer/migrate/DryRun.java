@@ -5,8 +5,9 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Limits;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.redis.json.JsonCommands;
@@ -53,16 +54,16 @@ public final class DryRun {
 
     public Result run() throws IOException, CommandFailedException {
         Servers.Topology topology = route.redis().settledTopology();
-        Map<Integer, Integer> databases = new TreeMap<>();
+        Map<Integer, Database> databases = new TreeMap<>();
         List<String> descriptions = new ArrayList<>();
         for (int database : route.redis().databases()) {
             descriptions.add(route.describe(database));
-            route.storedOf(database).ifPresent(stored -> databases.put(database, stored));
+            route.quorateOf(database).ifPresent(destination -> databases.put(database, destination));
         }
         route.sharedSourceWarning().ifPresent(this::warn);
         try (RespClient target = route.quorate().connect()) {
-            for (int stored : databases.values()) {
-                checkTarget(target, stored);
+            for (Database destination : databases.values()) {
+                checkTarget(target, destination);
             }
             Map<Integer, SizeLimit> limits = route.limits(databases.keySet());
             Map<String, String> ofTarget = facts(target, "server");
@@ -76,11 +77,11 @@ public final class DryRun {
             KeyCheck keys = new KeyCheck(findings, Math.min(maxBytes, Limits.MAX_LARGE_VALUE_BYTES));
             route.redis().forEach(topology, source -> {
                 Map<String, String> facts = facts(source, "all");
-                checkServer(source, facts, target, !topology.isCluster() && databases.containsValue(0));
+                checkServer(source, facts, target, !topology.isCluster() && databases.containsValue(Database.SHARDED));
                 checkHabits(source, facts, ofTarget);
                 checkPermissions(source.address());
                 checkIndexes(source);
-                for (Map.Entry<Integer, Integer> pair : databases.entrySet()) {
+                for (Map.Entry<Integer, Database> pair : databases.entrySet()) {
                     source.scan(pair.getKey(), page -> {
                         keys.check(source, pair.getKey(), pair.getValue(), page);
                         progress.accept(keys.keys);
@@ -118,20 +119,20 @@ public final class DryRun {
     }
 
     /** The user must be allowed to run the scripts that write the database. */
-    private void checkTarget(RespClient target, int stored) throws IOException {
+    private void checkTarget(RespClient target, Database destination) throws IOException {
         try {
-            target.select(stored);
+            target.select(destination);
             target.send(
                     "EVAL",
                     "return redis.call('PERSIST', KEYS[1])",
                     1,
-                    ReservedKeys.ofMigration(0).getFirst());
+                    InternalRecord.ofMigration(0).getFirst());
             Optional<String> denial = target.denial();
             if (denial.isPresent()) {
-                problem(Route.nameOf(target, stored) + " cannot be written: " + denial.get()
+                problem(Route.nameOf(target, destination) + " cannot be written: " + denial.get()
                         + ". Give the user of --credentials write access to all its keys.");
             } else {
-                TargetWriter.requireEmpty(target, stored);
+                TargetWriter.requireEmpty(target, destination);
             }
         } catch (CommandFailedException e) {
             problem(text(e.getMessage()));
@@ -156,8 +157,8 @@ public final class DryRun {
     }
 
     private void checkIndexes(RespClient source) throws IOException, CommandFailedException {
-        Integer stored = route.databases().get(0);
-        if (stored == null) {
+        Database destination = route.databases().get(0);
+        if (destination == null) {
             return;
         }
         source.select(0);
@@ -167,8 +168,8 @@ public final class DryRun {
         catalog.definitions()
                 .forEach((name, create) -> IndexCopier.obstacle(create)
                         .or(() -> Optional.of(
-                                        "the sharded keyspace has no indexes. Start the workers with REDIS_PROFILE=yes, or use --db 0:1")
-                                .filter(_ -> stored == 0))
+                                        "the sharded database has no indexes. Choose another with --db, as in --db 0:1")
+                                .filter(_ -> destination.isSharded()))
                         .ifPresent(reason -> problem(Printable.of("The search index '" + name + "' cannot be migrated: "
                                 + reason.replaceFirst("^ERR ", "") + "."))));
     }
@@ -195,7 +196,7 @@ public final class DryRun {
             warn(
                     "Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, the migration will %s. To keep all, raise the limit with 'quorate database limit %1$d'."
                             .formatted(
-                                    limit.database(),
+                                    route.numbering().number(limit.database()),
                                     limit.maxBytes(),
                                     bytes,
                                     limit.policy().mayEvict(true) ? "stop" : "wait"));

@@ -1,6 +1,6 @@
 package io.quorate.transfer.migrate;
 
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.KeyspaceEvents;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,10 +156,10 @@ final class Habits {
                 text("proto-max-bulk-len"),
                 bulkBytes);
         warn(
-                number("databases") > Databases.COUNT,
+                number("databases") > Database.COUNT,
                 "The source has %s databases, and Quorate %s. Give the applications lower numbers, and map them with --db.",
                 text("databases"),
-                Databases.COUNT);
+                Database.COUNT);
         warn(
                 !text("locale-collate").matches("|C|POSIX"),
                 "The source sorts by the locale %s (locale-collate). In Quorate, SORT ALPHA compares bytes, so sort in the application.",

@@ -4,6 +4,7 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
@@ -48,7 +49,7 @@ final class KeyCheck {
         this.maxBytes = maxBytes;
     }
 
-    void check(RespClient source, int database, int stored, List<Bytes> page)
+    void check(RespClient source, int database, Database destination, List<Bytes> page)
             throws IOException, CommandFailedException {
         for (Bytes key : page) {
             source.send("TYPE", key);
@@ -57,7 +58,7 @@ final class KeyCheck {
         List<DatabaseKey> streams = new ArrayList<>();
         List<DatabaseKey> samples = new ArrayList<>();
         for (Bytes name : page) {
-            DatabaseKey key = new DatabaseKey(stored, name);
+            DatabaseKey key = new DatabaseKey(destination, name);
             String type = text(source.reply());
             long size = source.replyOrError() instanceof Reply.Int(long known) ? known : 0;
             Optional<String> obstacle =

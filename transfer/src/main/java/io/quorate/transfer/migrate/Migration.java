@@ -3,6 +3,7 @@ package io.quorate.transfer.migrate;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.files.Directories;
@@ -112,9 +113,10 @@ public final class Migration {
         boolean isReverse = route.isReverse() || state.has("cluster");
         boolean isOther = !state.value("origin").equals(route.origin());
         if (isOther && (isReverse || !resync) && !state.databases().isEmpty()) {
-            throw CommandFailedException.usage(directory + " belongs to the migration of " + state.value("origin")
-                    + ". Specify another directory with --state"
-                    + (isReverse ? "." : ", or replace what it has copied with --resync."));
+            throw CommandFailedException.usage(
+                    directory + " belongs to the migration of " + route.describeOrigin(state.value("origin"))
+                            + ". Specify another directory with --state"
+                            + (isReverse ? "." : ", or replace what it has copied with --resync."));
         }
         if (!state.has("id")) {
             state.put("id", UUID.randomUUID());
@@ -130,9 +132,9 @@ public final class Migration {
         try (RespClient worker = route.quorate().connect()) {
             TargetWriter target = new TargetWriter(worker, state, history);
             for (int database : route.redis().databases()) {
-                Optional<Integer> stored = route.storedOf(database);
-                if (stored.isPresent()) {
-                    target.claim(stored.get());
+                Optional<Database> destination = route.quorateOf(database);
+                if (destination.isPresent()) {
+                    target.claim(destination.get());
                 }
                 progress.notes.accept(route.describe(database));
             }
@@ -169,7 +171,7 @@ public final class Migration {
     private void report() {
         while (!outcome.isDone()) {
             try (RespClient worker = route.quorate().connect()) {
-                worker.select(state.databases().stream().findFirst().orElse(0));
+                worker.select(state.databases().stream().findFirst().orElse(Database.SHARDED));
                 do {
                     Progress.Status now = progress.status();
                     worker.attempt(
@@ -220,13 +222,16 @@ public final class Migration {
     private Object handle(ControlSocket.Request request) throws IOException, CommandFailedException {
         return switch (request) {
             case ControlSocket.Describe _ ->
-                new ControlSocket.Description(route.identity(), state.databases(), progress.status());
+                new ControlSocket.Description(
+                        route.identity(),
+                        state.databases().stream().map(Database::code).toList(),
+                        progress.status());
             case ControlSocket.Warn _ -> route.sharedSourceWarning().orElse("");
             case ControlSocket.Cutover cutover -> cutOver(cutover);
             case ControlSocket.Recheck(int database, List<byte[]> keys) -> {
                 List<Progress.Recheck> rechecks = keys.stream()
                         .map(key -> new Progress.Recheck(
-                                new DatabaseKey(database, Bytes.wrap(key)), new CompletableFuture<>()))
+                                new DatabaseKey(new Database(database), Bytes.wrap(key)), new CompletableFuture<>()))
                         .toList();
                 progress.rechecks.addAll(rechecks);
                 List<String> differences = new ArrayList<>();

@@ -1,13 +1,12 @@
 package io.quorate.transfer.migrate;
 
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.platform.files.StateFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * The file {@code state} of a migration: its named values. Every change is durable when it returns. Thread-safe.
@@ -71,11 +70,16 @@ final class MigrationStateV1 {
     }
 
     /** The databases of the target that belong to the migration. */
-    List<Integer> databases() {
-        return IntStream.range(0, Databases.COUNT)
-                .filter(database -> has("database." + database))
-                .boxed()
-                .toList();
+    List<Database> databases() {
+        return Database.ALL.stream().filter(this::owns).toList();
+    }
+
+    boolean owns(Database database) {
+        return has("database." + database.code());
+    }
+
+    void claim(Database database) throws IOException {
+        put("database." + database.code(), "claimed");
     }
 
     boolean isCutOver() {

@@ -1,6 +1,7 @@
 package io.quorate.transfer.migrate;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
@@ -15,7 +16,7 @@ final class PreviousCopy {
     private PreviousCopy() {}
 
     /** Deletes its keys and indexes, unless there is a sign that an application uses the target. */
-    static void delete(TargetWriter target, List<Integer> databases) throws IOException, CommandFailedException {
+    static void delete(TargetWriter target, List<Database> databases) throws IOException, CommandFailedException {
         forEachKey(target, databases, _ -> {});
         forEachKey(target, databases, key -> target.add(Operation.delete(key)));
         for (target.flush(); target.countStale() > 0; target.flush()) {
@@ -25,7 +26,7 @@ final class PreviousCopy {
                 }
             }
         }
-        for (int database : databases) {
+        for (Database database : databases) {
             target.forgetEvictions(database);
             target.client.select(database);
             for (Bytes index :
@@ -38,9 +39,9 @@ final class PreviousCopy {
     }
 
     /** Fails at the first key that the migration has not written. */
-    private static void forEachKey(TargetWriter target, List<Integer> databases, RespClient.Sink<DatabaseKey> action)
+    private static void forEachKey(TargetWriter target, List<Database> databases, RespClient.Sink<DatabaseKey> action)
             throws IOException, CommandFailedException {
-        for (int database : databases) {
+        for (Database database : databases) {
             target.client.scan(database, names -> {
                 for (Bytes name : names) {
                     DatabaseKey key = new DatabaseKey(database, name);

@@ -3,6 +3,7 @@ package io.quorate.transfer.migrate;
 import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
@@ -29,20 +30,20 @@ final class Primaries implements AutoCloseable {
         this.topology = route.redis().settledTopology();
     }
 
-    /** Returns the connections, with the database of Redis for a stored one selected. */
-    List<RespClient> select(int stored) throws IOException, CommandFailedException {
+    /** Returns the connections, with the database of Redis for one of Quorate selected. */
+    List<RespClient> select(Database database) throws IOException, CommandFailedException {
         for (int shard = 0; shard < topology.primaries().size(); shard++) {
             if (shard == primaries.size()) {
                 primaries.add(route.redis().connect(topology.primaries().get(shard)));
             }
-            primaries.get(shard).select(route.redisOf(stored).orElseThrow());
+            primaries.get(shard).select(route.redisOf(database).orElseThrow());
         }
         return primaries;
     }
 
-    void scan(int stored, RespClient.Sink<List<Bytes>> pages) throws IOException, CommandFailedException {
-        for (RespClient primary : select(stored)) {
-            primary.scan(route.redisOf(stored).orElseThrow(), pages);
+    void scan(Database database, RespClient.Sink<List<Bytes>> pages) throws IOException, CommandFailedException {
+        for (RespClient primary : select(database)) {
+            primary.scan(route.redisOf(database).orElseThrow(), pages);
         }
     }
 
@@ -66,8 +67,9 @@ final class Primaries implements AutoCloseable {
     }
 
     /** Returns those of the keys that exist, or those that do not. */
-    List<Bytes> filter(int stored, List<Bytes> names, boolean exists) throws IOException, CommandFailedException {
-        select(stored);
+    List<Bytes> filter(Database database, List<Bytes> names, boolean exists)
+            throws IOException, CommandFailedException {
+        select(database);
         for (Bytes name : names) {
             primaryOf(name).send("EXISTS", name);
         }

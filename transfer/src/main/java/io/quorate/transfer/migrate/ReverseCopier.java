@@ -6,7 +6,7 @@ import static io.quorate.transfer.redis.Resp.number;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.platform.failure.CommandFailedException;
@@ -57,11 +57,11 @@ final class ReverseCopier {
     /** For each of the {@link Route#parts}, the entry up to which changes are copied, scheduled, or left to a full copy. */
     private final List<String> positions = new ArrayList<>();
 
-    private final SequencedSet<Integer> uncopied = new LinkedHashSet<>();
+    private final SequencedSet<Database> uncopied = new LinkedHashSet<>();
     private final Set<Bytes> large = new HashSet<>();
     private final CollectionSchedule schedule = new CollectionSchedule();
     private final Warnings warnings;
-    private final List<Bytes> parts;
+    private final List<DatabaseKey> parts;
     private IndexCopier indexes;
     private RespClient worker;
     private Primaries redis;
@@ -86,12 +86,12 @@ final class ReverseCopier {
         writer = new ReverseWriter(route, worker, redis, history, overwrites);
         try (var _ = worker;
                 var _ = redis) {
-            for (int stored : route.databases().values()) {
-                redis.scan(stored, page -> writer.claim(stored, page));
+            for (Database database : route.databases().values()) {
+                redis.scan(database, page -> writer.claim(database, page));
             }
             state.put("cluster", state.has("cluster") ? state.value("cluster") : worker.clusterId());
-            for (int stored : route.databases().values()) {
-                state.put("database." + stored, "claimed");
+            for (Database database : route.databases().values()) {
+                state.claim(database);
             }
         }
         parts = Route.parts(worker, route.databases().values());
@@ -136,21 +136,27 @@ final class ReverseCopier {
     private boolean round(Consumer<DatabaseKey> listener) throws IOException, CommandFailedException {
 
         Iterator<String> position = positions.iterator();
-        worker.select(0);
-        List<Reply> replies = worker.pipeline(parts, part -> List.of(CopyCommandsV1.CHANGES, part, position.next()));
+        worker.select(Database.SHARDED);
+        List<Reply> replies = worker.pipeline(
+                parts,
+                part -> List.of(
+                        CopyCommandsV1.CHANGES,
+                        route.numbering().number(part.database()),
+                        part.name(),
+                        position.next()));
         boolean isAtEnd = true;
         for (int at = 0; at < parts.size(); at++) {
             List<Reply> reply = list(worker.checked(replies.get(at)));
-            int database = Databases.of(parts.get(at));
+            Database database = parts.get(at).database();
             if (reply.getLast() instanceof Reply.Null
                     && uncopied.add(database)
                     && !positions.get(at).isEmpty()) {
-                progress.notes.accept("Copying database " + worker.swapped(database)
+                progress.notes.accept("Copying database " + route.numbering().number(database)
                         + " again, because its leader does not know all recent changes.");
             }
             List<Bytes> small = new ArrayList<>();
             for (Object name : list(reply.getLast())) {
-                Bytes stored = Databases.stored(database, bytes(name));
+                Bytes stored = database.stored(bytes(name));
                 listener.accept(new DatabaseKey(database, bytes(name)));
                 if (large.contains(stored)) {
                     schedule.add(stored, nowMillis(), nowMillis());
@@ -167,7 +173,7 @@ final class ReverseCopier {
         return isAtEnd;
     }
 
-    private void copy(int database, List<Bytes> names) throws IOException, CommandFailedException {
+    private void copy(Database database, List<Bytes> names) throws IOException, CommandFailedException {
         writer.copy(database, names, (stored, bytes) -> {
             var _ = bytes > LARGE_BYTES ? large.add(stored) : large.remove(stored);
         });
@@ -177,8 +183,8 @@ final class ReverseCopier {
         for (Optional<Bytes> due = schedule.start(dueMillis); due.isPresent(); due = schedule.start(dueMillis)) {
             boolean isDone = false;
             try {
-                int database = Databases.of(due.get());
-                copy(database, List.of(Databases.clientKey(database, due.get())));
+                Database database = Database.of(due.get());
+                copy(database, List.of(database.name(due.get())));
                 isDone = true;
             } finally {
                 schedule.finish(due.get(), isDone, nowMillis());
@@ -190,7 +196,7 @@ final class ReverseCopier {
     private void copyDatabases() throws IOException, CommandFailedException {
         progress.keys.set(0);
         while (!uncopied.isEmpty()) {
-            int database = uncopied.removeFirst();
+            Database database = uncopied.removeFirst();
             RespClient.Sink<List<Bytes>> copier = page -> {
                 copy(database, page);
                 progress.keys.addAndGet(page.size());
@@ -260,16 +266,16 @@ final class ReverseCopier {
     }
 
     private void copyIndexes() throws IOException, CommandFailedException {
-        for (int stored : route.databases().values()) {
-            worker.select(stored);
+        for (Database database : route.databases().values()) {
+            int number = route.redisOf(database).orElseThrow();
+            worker.select(database);
             IndexCatalog wanted = ServerIndexes.read(worker, warnings::warn);
-            if (!indexes.hasChanged(stored, wanted)) {
+            if (!indexes.hasChanged(number, wanted)) {
                 continue;
             }
-            List<RespClient> primaries = redis.select(stored);
-            if (ServerIndexes.canExist(
-                    primaries.getFirst(), route.redisOf(stored).orElseThrow())) {
-                indexes.follow(stored, wanted, primaries);
+            List<RespClient> primaries = redis.select(database);
+            if (ServerIndexes.canExist(primaries.getFirst(), number)) {
+                indexes.follow(number, wanted, primaries);
             } else {
                 warnings.warn("Warning: the search indexes " + StoredIndexes.names(wanted)
                         + " are not copied, because Redis has indexes only in database 0.");
@@ -287,8 +293,7 @@ final class ReverseCopier {
         if (!differences.isEmpty() && round(changed::add) && uncopied.isEmpty()) {
             for (Map.Entry<DatabaseKey, String> each : differences.entrySet()) {
                 DatabaseKey key = each.getKey();
-                boolean isStale =
-                        changed.contains(key) || schedule.isStale(Databases.stored(key.database(), key.name()));
+                boolean isStale = changed.contains(key) || schedule.isStale(key.stored());
                 String difference = isStale && !each.getValue().isEmpty() ? writer.compare(key, true) : each.getValue();
                 boolean isEvicted =
                         difference.equals(KeyDump.MISSING) && progress.status().evictedKeys() > 0;

@@ -3,7 +3,7 @@ package io.quorate.transfer.migrate;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.rdb.RdbException;
 import io.quorate.transfer.key.KeyDump;
@@ -49,31 +49,32 @@ final class ReverseWriter {
     }
 
     /** Durably takes over keys, unless Redis has one of them that the migration has not written. */
-    void claim(int stored, List<Bytes> names) throws IOException, CommandFailedException {
+    void claim(Database database, List<Bytes> names) throws IOException, CommandFailedException {
         List<Bytes> unknown = names.stream()
-                .filter(name -> !overwrites && !history.has(Fact.RETURNED, new DatabaseKey(stored, name)))
+                .filter(name -> !overwrites && !history.has(Fact.RETURNED, new DatabaseKey(database, name)))
                 .toList();
-        List<Bytes> foreign = redis.filter(stored, unknown, true);
+        List<Bytes> foreign = redis.filter(database, unknown, true);
         if (!foreign.isEmpty()) {
             throw new CommandFailedException(
-                    "Database " + route.redisOf(stored).orElseThrow() + " of Redis has the key "
-                            + new DatabaseKey(stored, foreign.getFirst())
+                    "Database " + route.redisOf(database).orElseThrow() + " of Redis has the key "
+                            + new DatabaseKey(database, foreign.getFirst())
                             + ", which the migration did not write. To replace all keys of the migrated databases, add --overwrite.");
         }
-        names.forEach(name -> history.add(Fact.RETURNED, new DatabaseKey(stored, name)));
+        names.forEach(name -> history.add(Fact.RETURNED, new DatabaseKey(database, name)));
         history.save();
     }
 
     /** A key for which EXISTS fails is among them, and is simply copied. */
-    List<Bytes> absent(int database, List<Bytes> page) throws IOException, CommandFailedException {
+    List<Bytes> absent(Database database, List<Bytes> page) throws IOException, CommandFailedException {
         worker.select(database);
         Iterator<?> exists =
                 worker.pipeline(page, name -> List.of("EXISTS", name)).iterator();
         return page.stream().filter(_ -> !text(exists.next()).equals("1")).toList();
     }
 
-    /** @param sizes receives the stored name of each key, and the bytes of its payload */
-    void copy(int database, List<Bytes> names, ObjIntConsumer<Bytes> sizes) throws IOException, CommandFailedException {
+    /** @param sizes receives each stored key, and the bytes of its payload */
+    void copy(Database database, List<Bytes> names, ObjIntConsumer<Bytes> sizes)
+            throws IOException, CommandFailedException {
         for (List<Bytes> page : names.stream()
                 .gather(Gatherers.windowFixed(RespClient.PIPELINE_KEYS))
                 .toList()) {
@@ -88,8 +89,7 @@ final class ReverseWriter {
                 KeyDump dump = KeyDump.read(worker);
                 if (dump.error().isEmpty() || page.size() == 1) {
                     sent.add(new DatabaseKey(database, name));
-                    sizes.accept(
-                            Databases.stored(database, name), dump.payload().length());
+                    sizes.accept(database.stored(name), dump.payload().length());
                     send(sent.getLast(), dump);
                 } else {
                     refused.add(name);
@@ -119,9 +119,6 @@ final class ReverseWriter {
 
     /** Sends the write of a key. Its reply is for {@link #confirm}. */
     private void send(DatabaseKey key, KeyDump dump) throws IOException, CommandFailedException {
-        if (Databases.of(Databases.stored(key.database(), key.name())) != key.database()) {
-            throw CommandTranslator.cannotApply("the key " + key, "it has the prefix of another database");
-        }
         RespClient primary = redis.primaryOf(key.name());
         try {
             List<Bytes> command = dump.replacement(primary, key.name());

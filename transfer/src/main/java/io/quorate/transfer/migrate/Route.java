@@ -1,14 +1,15 @@
 package io.quorate.transfer.migrate;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SizeLimit;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
@@ -21,17 +22,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * What is migrated where.
  *
- * @param databases for each database of Redis, its stored number in Quorate
+ * @param databases for each database of Redis, that of Quorate
+ * @param numbering that of Quorate
  * @param isComplete whether no database was left out on purpose
  * @param isReverse whether Redis is the target
  */
 public record Route(
-        Servers redis, Servers quorate, SortedMap<Integer, Integer> databases, boolean isComplete, boolean isReverse) {
+        Servers redis,
+        Servers quorate,
+        SortedMap<Integer, Database> databases,
+        Numbering numbering,
+        boolean isComplete,
+        boolean isReverse) {
     public static Route of(Servers redis, Servers quorate, DatabaseMapping given, boolean isReverse)
             throws IOException, CommandFailedException {
         Servers.Topology topology = redis.topology();
@@ -45,17 +53,17 @@ public record Route(
                 throw new UnavailableException(
                         worker.address() + " is not ready, or its cluster has not been upgraded to release 0.6.0");
             }
-            boolean isSwapped = given.isDefault()
-                    ? !topology.isCluster()
-                    : worker.info("quorate_redis_profile").equals("1");
+            // Clients of a Redis Cluster use the cluster port, where database 0 is the sharded one.
+            Numbering numbers = given.isDefault() && topology.isCluster() ? Numbering.DEFAULT : worker.numbering();
             int count = !isReverse
-                    ? Databases.COUNT
+                    ? Database.COUNT
                     : topology.isCluster()
                             ? 1
                             : primary.config("databases").map(Integer::valueOf).orElse(DatabaseMapping.REDIS_DATABASES);
-            SortedMap<Integer, Integer> databases = given.in(isSwapped ? worker.swapped(0) : 0, false)
-                    .resolve(IntStream.range(0, count).boxed().toList());
-            Route route = new Route(redis, quorate, databases, given.isDefault(), isReverse);
+            SortedMap<Integer, Database> databases = new TreeMap<>();
+            given.resolve(IntStream.range(0, count).boxed().toList())
+                    .forEach((from, to) -> databases.put(from, numbers.database(to)));
+            Route route = new Route(redis, quorate, databases, worker.numbering(), given.isDefault(), isReverse);
             route.requireNoOmission(worker);
             return route;
         }
@@ -65,10 +73,10 @@ public record Route(
     Optional<String> omission(RespClient worker) throws IOException, CommandFailedException {
         return (isReverse && isComplete ? worker.databases() : List.<Integer>of())
                 .stream()
-                        .filter(stored -> !databases.containsValue(stored))
+                        .filter(number -> !databases.containsValue(numbering.database(number)))
                         .findFirst()
                         .map(
-                                stored -> "Quorate has keys in database " + worker.swapped(stored)
+                                number -> "Quorate has keys in database " + number
                                         + ", for which Redis has no database. Move or delete them, or choose the databases with --db.");
     }
 
@@ -79,8 +87,8 @@ public record Route(
         }
     }
 
-    /** Returns the stored number for a database of Redis; empty if it is left out. */
-    Optional<Integer> storedOf(int database) throws CommandFailedException {
+    /** Returns the database of Quorate for one of Redis; empty if it is left out. */
+    Optional<Database> quorateOf(int database) throws CommandFailedException {
         if (isComplete && !databases.containsKey(database)) {
             throw CommandFailedException.usage("The source uses database " + database
                     + ", which Quorate does not have. Map the databases with --db.");
@@ -88,19 +96,18 @@ public record Route(
         return Optional.ofNullable(databases.get(database));
     }
 
-    Optional<Integer> redisOf(int stored) {
+    Optional<Integer> redisOf(Database database) {
         return databases.entrySet().stream()
-                .filter(pair -> pair.getValue() == stored)
+                .filter(pair -> pair.getValue().equals(database))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
 
     String describe(int database) throws CommandFailedException {
         return "Database " + database
-                + storedOf(database)
-                        .map(stored -> stored == 0
-                                ? " goes to the sharded keyspace."
-                                : " goes to " + Databases.prefix(stored) + ", in one partition.")
+                + quorateOf(database)
+                        .map(target -> " goes to database " + numbering.number(target)
+                                + (target.isSharded() ? ", which is sharded." : ", in one partition."))
                         .orElse(" has keys, but --db leaves it out.");
     }
 
@@ -119,30 +126,39 @@ public record Route(
                 .filter(_ -> !omitted.isEmpty());
     }
 
-    /** Returns the size limits of Quorate for databases of Redis. Each has the number that Quorate's clients see. */
+    /** Returns the size limits of Quorate for databases of Redis.  */
     Map<Integer, SizeLimit> limits(Set<Integer> ofRedis) throws IOException, CommandFailedException {
         Map<Integer, SizeLimit> limits = new TreeMap<>();
         try (RespClient worker = quorate.connect()) {
             for (int database : ofRedis) {
-                int stored = storedOf(database).orElseThrow();
-                worker.select(stored);
+                Database target = quorateOf(database).orElseThrow();
+                worker.select(target);
                 long maxBytes = worker.config("maxmemory").map(Long::valueOf).orElse(0L);
                 if (maxBytes > 0) {
                     SizeLimit.Policy policy = worker.config("maxmemory-policy")
                             .flatMap(SizeLimit.Policy::parse)
                             .orElse(SizeLimit.Policy.NOEVICTION);
-                    limits.put(database, new SizeLimit(worker.swapped(stored), maxBytes, policy));
+                    limits.put(database, new SizeLimit(target, maxBytes, policy));
                 }
             }
         }
         return limits;
     }
 
-    /** Describes Redis and the mapping. The addresses of Quorate may change between runs. */
+    /** Identifies Redis and the mapping in the state. The addresses of Quorate may change between runs. */
     String origin() {
+        SortedMap<Integer, Integer> codes = new TreeMap<>();
+        databases.forEach((from, to) -> codes.put(from, to.code()));
         return (isReverse ? "Quorate back to " : "")
                 + redis
-                + (isComplete ? ", all databases, 0 to " + databases.get(0) : ", databases " + databases);
+                + (isComplete ? ", all databases, 0 to " + codes.get(0) : ", databases " + codes);
+    }
+
+    /** Returns an {@link #origin} for a message. */
+    String describeOrigin(String origin) {
+        return Pattern.compile("(?<=, 0 to |\\d=)\\d+")
+                .matcher(origin)
+                .replaceAll(code -> Integer.toString(numbering.number(new Database(Integer.parseInt(code.group())))));
     }
 
     String identity() {
@@ -150,8 +166,8 @@ public record Route(
     }
 
     /** Names a database of Quorate at the beginning of a sentence. */
-    static String nameOf(RespClient worker, int stored) {
-        return "The database " + worker.address() + "/" + worker.swapped(stored);
+    static String nameOf(RespClient worker, Database database) {
+        return "The database " + worker.address() + "/" + worker.numbering().number(database);
     }
 
     static Partitioning partitioning(RespClient worker) throws UnavailableException {
@@ -165,20 +181,20 @@ public record Route(
     }
 
     /** Returns a hash tag for each partition of a database, in their order. */
-    static List<Integer> tags(Partitioning partitioning, int database) {
+    static List<Integer> tags(Partitioning partitioning, Database database) {
         SortedMap<Integer, Integer> found = new TreeMap<>();
-        for (int tag = 0; found.size() < (database > 0 ? 1 : partitioning.partitions()); tag++) {
+        for (int tag = 0; found.size() < (database.isSharded() ? partitioning.partitions() : 1); tag++) {
             found.putIfAbsent(partitioning.of(Resp.bytes(tag)), tag);
         }
         return List.copyOf(found.values());
     }
 
-    /** Returns a stored key for each partition of each of the databases. */
-    static List<Bytes> parts(RespClient worker, Collection<Integer> stored) throws UnavailableException {
+    /** Returns a key for each partition of each of the databases. */
+    static List<DatabaseKey> parts(RespClient worker, Collection<Database> databases) throws UnavailableException {
         Partitioning partitioning = partitioning(worker);
-        return stored.stream()
+        return databases.stream()
                 .flatMap(database ->
-                        tags(partitioning, database).stream().map(tag -> Databases.stored(database, Resp.bytes(tag))))
+                        tags(partitioning, database).stream().map(tag -> new DatabaseKey(database, Resp.bytes(tag))))
                 .toList();
     }
 }

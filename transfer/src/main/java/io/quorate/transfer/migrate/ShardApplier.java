@@ -5,6 +5,7 @@ import static io.quorate.transfer.redis.Resp.number;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
@@ -78,7 +79,7 @@ final class ShardApplier implements AutoCloseable {
         this.state = state;
         this.progress = progress;
         spool = link.spool().orElseThrow();
-        translator = new CommandTranslator(route::storedOf, target.partitioning, target.history);
+        translator = new CommandTranslator(route::quorateOf, target.partitioning, target.history);
         String[] saved = (state.has(link.name() + ".applied")
                         ? state.value(link.name() + ".applied")
                         : link.start() + " 0")
@@ -121,15 +122,15 @@ final class ShardApplier implements AutoCloseable {
                 }
             }
             case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) -> {
-                if (route.storedOf(database).isPresent()) {
-                    throw CommandTranslator.cannotApply("the key " + new DatabaseKey(database, key), reason);
+                if (route.quorateOf(database).isPresent()) {
+                    throw CommandTranslator.cannotApply("the key " + new DatabaseKey(Database.SHARDED, key), reason);
                 }
             }
             case Item.Key(int database, WholeKey whole) -> {
                 try (whole) {
-                    Optional<Integer> stored = route.storedOf(database);
-                    if (stored.isPresent()) {
-                        DatabaseKey key = new DatabaseKey(stored.get(), whole.key());
+                    Optional<Database> destination = route.quorateOf(database);
+                    if (destination.isPresent()) {
+                        DatabaseKey key = new DatabaseKey(destination.get(), whole.key());
                         new KeyCopy(key, target.history, sink).write(whole);
                         progress.keys.incrementAndGet();
                     }
@@ -140,11 +141,11 @@ final class ShardApplier implements AutoCloseable {
 
     /** Returns false if the indexes are left out. All shards have the same, so those of the first are copied. */
     private boolean define(int database, List<Arguments> commands) throws IOException, CommandFailedException {
-        Optional<Integer> stored = route.storedOf(database)
+        Optional<Database> destination = route.quorateOf(database)
                 .filter(_ -> link.equals(replication.links().getFirst()));
-        if (stored.isPresent()) {
+        if (destination.isPresent()) {
             List<String> notes = new ArrayList<>();
-            target.define(stored.get(), commands, notes::add);
+            target.define(destination.get(), commands, notes::add);
             for (String note : notes) {
                 if (note.startsWith("Warning: ")) {
                     progress.lost(note);
@@ -153,7 +154,7 @@ final class ShardApplier implements AutoCloseable {
                 }
             }
         }
-        return stored.isPresent();
+        return destination.isPresent();
     }
 
     /** Queues a part of what has been received, which needs no connection to the source. Returns whether much is left. */

@@ -39,7 +39,10 @@ final class SnapshotSizes {
                 String text =
                         ("Warning: database %1$d of Quorate has a size limit of %2$,d bytes, but the keys need %3$d MiB."
                                         + " Raise it with 'quorate database limit %1$d %3$dMiB'.")
-                                .formatted(limit.database(), limit.maxBytes(), SizeLimit.mebibytesFor(size.getValue()));
+                                .formatted(
+                                        route.numbering().number(limit.database()),
+                                        limit.maxBytes(),
+                                        SizeLimit.mebibytesFor(size.getValue()));
                 if (limit.policy().mayEvict(true)) {
                     progress.lost(text);
                 } else {

@@ -9,9 +9,10 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.redis.ReservedKeys;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Resources;
 import io.quorate.platform.text.Printable;
@@ -82,7 +83,7 @@ final class TargetWriter {
 
     /** The part of a database that is in one partition. */
     private static final class Partition {
-        final int database;
+        final Database database;
         final List<Bytes> reservedKeys;
 
         /** As of the claim. */
@@ -96,9 +97,9 @@ final class TargetWriter {
         /** As of the last batch. */
         long evictions;
 
-        Partition(int database, int tag) {
+        Partition(Database database, int tag) {
             this.database = database;
-            reservedKeys = command(ReservedKeys.ofMigration(tag), ".quorate-migration{" + tag + "}{ttl}stale");
+            reservedKeys = command(InternalRecord.ofMigration(tag), ".quorate-migration{" + tag + "}{ttl}stale");
         }
 
         Bytes setOf(Stale kind) {
@@ -112,7 +113,7 @@ final class TargetWriter {
     final Partitioning partitioning;
     private final Bytes script;
     private final long writer;
-    private final Map<Integer, List<Partition>> databases = new TreeMap<>();
+    private final Map<Database, List<Partition>> databases = new TreeMap<>();
     private String shard = "";
     private long queuedBytes;
 
@@ -129,11 +130,11 @@ final class TargetWriter {
     }
 
     /** Takes over a database. One that the migration has not used yet must be empty. */
-    void claim(int database) throws IOException, CommandFailedException {
+    void claim(Database database) throws IOException, CommandFailedException {
         if (databases.containsKey(database)) {
             return;
         }
-        boolean isNew = !state.has("database." + database);
+        boolean isNew = !state.owns(database);
         if (isNew) {
             requireEmpty(client, database);
         }
@@ -144,11 +145,11 @@ final class TargetWriter {
             partitions.get(index).staleKeys = number(reply.getFirst());
             partitions.get(index).positions.putAll(Resp.members(reply.getLast()));
         }
-        state.put("database." + database, "claimed");
+        state.claim(database);
         databases.put(database, partitions);
     }
 
-    static void requireEmpty(RespClient worker, int database) throws IOException, CommandFailedException {
+    static void requireEmpty(RespClient worker, Database database) throws IOException, CommandFailedException {
         worker.scan(database, keys -> {
             throw new CommandFailedException(Route.nameOf(worker, database) + " is not empty: it has the key "
                     + new DatabaseKey(database, keys.getFirst())
@@ -157,7 +158,7 @@ final class TargetWriter {
         });
     }
 
-    private List<Reply> owned(int database, Reply reply) throws IOException, CommandFailedException {
+    private List<Reply> owned(Database database, Reply reply) throws IOException, CommandFailedException {
         if (client.checked(reply) instanceof Reply.Null) {
             throw new CommandFailedException(
                     Route.nameOf(client, database) + " belongs to another migration, or has been flushed or replaced."
@@ -166,7 +167,7 @@ final class TargetWriter {
         return list(reply);
     }
 
-    private List<Partition> partitions(int database) {
+    private List<Partition> partitions(Database database) {
         return Route.tags(partitioning, database).stream()
                 .map(tag -> new Partition(database, tag))
                 .toList();
@@ -179,7 +180,7 @@ final class TargetWriter {
     private Partition partitionOf(DatabaseKey key) throws IOException, CommandFailedException {
         claim(key.database());
         return Objects.requireNonNull(databases.get(key.database()))
-                .get(key.database() > 0 ? 0 : partitioning.of(key.name()));
+                .get(key.database().isSharded() ? partitioning.of(key.stored()) : 0);
     }
 
     /** Queues the operations whose partition has not reached the position, if any. Several must be idempotent. */
@@ -211,7 +212,7 @@ final class TargetWriter {
             if (obstacle.isPresent()) {
                 throw CommandTranslator.cannotApply("the key " + key, obstacle.get());
             }
-            if (operation.mode() == Mode.UPDATE && key.database() > 0 && history.has(Fact.WRITTEN, key)) {
+            if (operation.mode() == Mode.UPDATE && !key.database().isSharded() && history.has(Fact.WRITTEN, key)) {
                 written.add(key.name());
             }
             history.add(Fact.WRITTEN, key);
@@ -244,7 +245,7 @@ final class TargetWriter {
     }
 
     /** Defines search indexes at once, because no script can. Repeating the last call does no harm. */
-    void define(int database, List<Arguments> commands, Consumer<String> notes)
+    void define(Database database, List<Arguments> commands, Consumer<String> notes)
             throws IOException, CommandFailedException {
         claim(database);
         commands.stream()
@@ -326,7 +327,7 @@ final class TargetWriter {
         if (text(failure.getMessage()).contains("'maxmemory'")) {
             return new UnavailableException(
                     "database %d of Quorate is at its size limit, and has no key that it may evict. Raise the limit, or choose another policy, with 'quorate database limit %1$d'"
-                            .formatted(client.swapped(partitions.getFirst().database)));
+                            .formatted(client.numbering().number(partitions.getFirst().database)));
         }
         return partitions.stream()
                 .flatMap(each -> each.queued.stream())
@@ -380,16 +381,16 @@ final class TargetWriter {
     }
 
     /** Only the databases with one partition evict. */
-    void forgetEvictions(int database) throws IOException, CommandFailedException {
+    void forgetEvictions(Database database) throws IOException, CommandFailedException {
         Partition first = Objects.requireNonNull(databases.get(database)).getFirst();
         client.select(database);
-        client.call("HDEL", first.reservedKeys.getFirst(), ReservedKeys.EVICTIONS);
+        client.call("HDEL", first.reservedKeys.getFirst(), InternalRecord.EVICTIONS);
         first.evictions = 0;
     }
 
     /** Deletes the reserved keys, which also fences all writers. */
     void release() throws IOException, CommandFailedException {
-        for (int database : state.databases()) {
+        for (Database database : state.databases()) {
             for (Reply reply : run(partitions(database), RELEASE, _ -> List.of(state.value("id")))) {
                 client.checked(reply);
             }

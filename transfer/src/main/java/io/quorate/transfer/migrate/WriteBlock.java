@@ -6,11 +6,14 @@ import static io.quorate.transfer.redis.Resp.number;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.redis.Databases;
+import io.quorate.api.Partitioning;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
+import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.RedisAddress;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
@@ -18,6 +21,7 @@ import io.quorate.transfer.redis.Servers;
 import io.quorate.transfer.redis.UnavailableException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +31,6 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +52,7 @@ public final class WriteBlock {
     private static final String READ_ONLY = "read-only";
 
     private static final String ALL = "all";
+    private static final String SETTLE = "QUORATE.SETTLE";
     private static final long POLL_MILLIS = 10;
     private static final int CONCURRENT_SERVERS = 64;
 
@@ -151,7 +155,7 @@ public final class WriteBlock {
             throws IOException, CommandFailedException {
         try (RespClient worker = route.quorate().connect()) {
             route.requireNoOmission(worker);
-            List<Integer> others = route.isComplete() ? otherDatabases() : List.of();
+            List<Database> others = route.isComplete() ? otherDatabases() : List.of();
             if (stopsWrites) {
                 state.put(READ_ONLY, route.isComplete() ? ALL : "yes");
                 makeReadOnly(worker, others, false, isCanceled);
@@ -163,42 +167,49 @@ public final class WriteBlock {
         }
     }
 
-    private List<Integer> otherDatabases() {
-        List<Integer> migrated = state.databases();
-        return IntStream.range(0, Databases.COUNT)
-                .boxed()
-                .filter(database -> !migrated.contains(database))
-                .toList();
+    private List<Database> otherDatabases() {
+        return Database.ALL.stream().filter(database -> !state.owns(database)).toList();
     }
 
     /** Returns when no earlier write can change the databases, or after a cancellation. */
     private static void makeReadOnly(
-            RespClient worker, List<Integer> databases, boolean isRequired, BooleanSupplier isCanceled)
+            RespClient worker, List<Database> databases, boolean isRequired, BooleanSupplier isCanceled)
             throws IOException, CommandFailedException {
-        List<Bytes> locked = Route.parts(worker, databases);
+        List<DatabaseKey> locked = Route.parts(worker, databases);
         while (!locked.isEmpty() && !isCanceled.getAsBoolean()) {
             locked = setReadOnly(worker, locked, true, isRequired);
             if (!locked.isEmpty() && (!Pause.millis(POLL_MILLIS) || isCanceled.getAsBoolean())) {
-                // Database 0 counts as locked with any other of its partition.
-                int database = locked.stream().mapToInt(Databases::of).max().orElseThrow();
+                // The sharded database counts as locked with any other of its partition.
+                Database database = Collections.max(
+                        locked.stream().map(DatabaseKey::database).toList());
                 throw new UnavailableException("a script, long command or transaction kept keys of database "
-                        + worker.swapped(database) + " locked beyond --timeout");
+                        + worker.numbering().number(database) + " locked beyond --timeout");
             }
         }
     }
 
     /** Puts back the unconfirmed pops, which Redis would not deliver again. Of the other databases, few have been used. */
-    private void settleDeliveries(RespClient worker, List<Integer> others, BooleanSupplier isCanceled)
+    private void settleDeliveries(RespClient worker, List<Database> others, BooleanSupplier isCanceled)
             throws IOException, CommandFailedException {
-        List<Integer> databases = new ArrayList<>(state.databases());
-        worker.select(0);
-        Iterator<?> markers = worker.pipeline(others, database -> List.of("EXISTS", Databases.prefix(database)))
-                .iterator();
-        others.stream().filter(_ -> text(markers.next()).equals("1")).forEach(databases::add);
-        for (int database : databases) {
+        List<Database> databases = new ArrayList<>(state.databases());
+        worker.inEach(
+                        others.stream()
+                                .filter(each -> !each.isSharded())
+                                .map(route.numbering()::number)
+                                .toList(),
+                        SETTLE)
+                .forEach((number, reply) -> {
+                    // A database that the user may not write belongs to others. Any other error is reported below.
+                    if (error(reply).isEmpty()
+                            ? number(list(reply).getFirst()) > 0
+                            : !error(reply).startsWith("NOPERM")) {
+                        databases.add(route.numbering().database(number));
+                    }
+                });
+        for (Database database : databases) {
             worker.select(database);
-            for (boolean hasMore = database > 0; hasMore && !isCanceled.getAsBoolean(); ) {
-                hasMore = number(list(worker.call("QUORATE.SETTLE")).getFirst()) > 0;
+            for (boolean hasMore = !database.isSharded(); hasMore && !isCanceled.getAsBoolean(); ) {
+                hasMore = number(list(worker.call(SETTLE)).getFirst()) > 0;
             }
         }
     }
@@ -276,8 +287,9 @@ public final class WriteBlock {
     }
 
     /** Makes databases of Quorate accept writes again. */
-    public static void allowWrites(RespClient worker, List<Integer> stored) throws IOException, CommandFailedException {
-        setReadOnly(worker, Route.parts(worker, stored), false, true);
+    public static void allowWrites(RespClient worker, List<Database> databases)
+            throws IOException, CommandFailedException {
+        setReadOnly(worker, Route.parts(worker, databases), false, true);
     }
 
     /**
@@ -285,19 +297,33 @@ public final class WriteBlock {
      *
      * @param isRequired whether the user must have the permission; otherwise the databases may belong to other users
      */
-    private static List<Bytes> setReadOnly(RespClient worker, List<Bytes> parts, boolean isOn, boolean isRequired)
+    private static List<DatabaseKey> setReadOnly(
+            RespClient worker, List<DatabaseKey> parts, boolean isOn, boolean isRequired)
             throws IOException, CommandFailedException {
         String mode = isOn ? CopyCommandsV1.NO_WAIT : "OFF";
-        List<List<Bytes>> groups = List.copyOf(parts.stream()
-                .collect(Collectors.groupingBy(Route.partitioning(worker)::of))
+        Partitioning partitioning = Route.partitioning(worker);
+        List<List<DatabaseKey>> groups = List.copyOf(parts.stream()
+                .collect(Collectors.groupingBy(part -> partitioning.of(part.stored())))
                 .values());
-        worker.select(0);
-        List<Bytes> locked = new ArrayList<>();
-        for (Reply reply : worker.pipeline(
-                groups,
-                keys -> Resp.command(CopyCommandsV1.READ_ONLY, keys.getFirst(), mode, keys.subList(1, keys.size())))) {
+        Numbering numbering = worker.numbering();
+        worker.select(Database.SHARDED);
+        Iterator<Reply> replies = worker.pipeline(
+                        groups,
+                        group -> Resp.command(
+                                CopyCommandsV1.READ_ONLY,
+                                mode,
+                                group.stream()
+                                        .flatMap(part ->
+                                                Resp.command(numbering.number(part.database()), part.name()).stream())
+                                        .toList()))
+                .iterator();
+        List<DatabaseKey> locked = new ArrayList<>();
+        for (List<DatabaseKey> group : groups) {
+            Reply reply = replies.next();
             if (isRequired || !error(reply).startsWith("NOPERM")) {
-                list(worker.checked(reply)).forEach(key -> locked.add(Resp.bytes(key)));
+                List<Bytes> stored =
+                        list(worker.checked(reply)).stream().map(Resp::bytes).toList();
+                group.stream().filter(part -> stored.contains(part.stored())).forEach(locked::add);
             }
         }
         return locked;

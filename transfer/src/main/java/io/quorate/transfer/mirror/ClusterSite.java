@@ -6,20 +6,26 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
+import io.quorate.client.AllDatabases;
 import io.quorate.client.BulkResult;
-import io.quorate.client.QuorateClient;
-import io.quorate.core.redis.ReservedKeys;
-import io.quorate.core.redis.StagingKeys;
+import io.quorate.client.Watch;
+import io.quorate.client.WatchEvent;
+import io.quorate.client.WatchOptions;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
 import io.quorate.transfer.cluster.ClusterKeys;
 import io.quorate.transfer.key.WholeKey;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -33,8 +39,25 @@ public record ClusterSite(String id, Cluster cluster) implements Site {
         return new ClusterSite(health(cluster).path("cluster").asString(""), cluster);
     }
 
-    QuorateClient client() {
-        return cluster.keys().client();
+    /** Names each changed key, and nothing for a heartbeat, until it throws {@link WatchEndedException}. */
+    void watch(KeyPrefix scope, Consumer<Optional<Bytes>> changes) throws RequestFailedException {
+        WatchOptions options = WatchOptions.of(scope.name()).withoutValues();
+        Numbering numbering = cluster.keys().numbering();
+        if (scope.spansDatabases()) {
+            try (AllDatabases.Changes all =
+                    cluster.keys().client().allDatabases().watch(options)) {
+                all.forEach(each -> changes.accept(name(each.item())
+                        .map(name -> numbering.database(each.database()).stored(name))));
+            }
+        } else {
+            try (Watch watch = cluster.keys().in(scope.database()).watch(options)) {
+                watch.forEach(event -> changes.accept(name(event).map(scope.database()::stored)));
+            }
+        }
+    }
+
+    private static Optional<Bytes> name(WatchEvent event) {
+        return event instanceof WatchEvent.Change change ? Optional.of(change.key()) : Optional.empty();
     }
 
     /** Requires the active controller, because a standby may not have applied a salvage yet. */
@@ -63,22 +86,24 @@ public record ClusterSite(String id, Cluster cluster) implements Site {
         if (!health.path("cluster").asString("").equals(id)) {
             throw Reconciler.stopped("A different cluster has replaced cluster " + id);
         }
+        // With other numbers, the keys of two databases would appear to have been deleted.
+        if (!cluster.keys().numbering().equals(cluster.keys().currentNumbering())) {
+            throw RequestFailedException.notApplied(
+                    Problem.INTERNAL,
+                    "The mirror has stopped, because the sharded database of cluster " + id + " has another number now."
+                            + " No data is lost. Start it again.");
+        }
         return health.path("rollbacks").valueStream().map(JsonNode::asString).toList();
     }
 
-    /** A reserved key or an unfinished upload counts as absent. */
+    /** An internal record counts as absent, so that the markers in a ledger of release 0.6.0 are forgotten. */
     @Override
     public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
-        List<Optional<Record>> records = cluster.keys().read(keys);
-        return IntStream.range(0, keys.size())
-                .mapToObj(index -> records.get(index)
-                        .filter(record -> isListed(keys.get(index), record))
-                        .map(ClusterSite::asCopied))
+        Iterator<Optional<Record>> records =
+                cluster.keys().read(keys.stream().filter(Key::isKey).toList()).iterator();
+        return keys.stream()
+                .map(key -> Key.isKey(key) ? records.next().map(ClusterSite::asCopied) : Optional.<Record>empty())
                 .toList();
-    }
-
-    private static boolean isListed(Bytes key, Record record) {
-        return !ReservedKeys.matches(key) && !(StagingKeys.matches(key) && WholeKey.isSummary(record));
     }
 
     /** A copy of a JSON value that is not UTF-8 is stored as raw bytes, and the two must compare equal. */
@@ -101,7 +126,7 @@ public record ClusterSite(String id, Cluster cluster) implements Site {
     }
 
     @Override
-    public Map<Integer, EvictingDatabase> evicting() {
+    public Map<Database, EvictingDatabase> evicting() {
         return cluster.evicting();
     }
 

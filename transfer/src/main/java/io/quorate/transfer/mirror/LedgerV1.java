@@ -1,15 +1,17 @@
 package io.quorate.transfer.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.client.ListedKey;
+import io.quorate.core.key.Database;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.files.Directories;
 import io.quorate.storage.store.StoreOpenException;
 import io.quorate.storage.store.rocksdb.shared.RocksLibrary;
+import io.quorate.transfer.cluster.ClusterReads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +33,7 @@ import org.rocksdb.WriteBatch;
  * The mirror's persistent state: the {@link CommonAncestor} of every key, stored in RocksDB, which provides the checksums.
  * Thread-safe.
  *
- * <p>The empty key holds the {@linkplain #header header}. Every other row holds, for the source and then the target,
+ * <p>The empty key holds the {@linkplain #header header}. Every other row has a stored key, and holds, for the source and then the target,
  * the term and index of the revision as varints and a list of 64-bit digests, followed by a 64-bit expiry time if the
  * key has a TTL.
  */
@@ -76,12 +78,12 @@ final class LedgerV1 implements AutoCloseable {
                     ? header(identity, fromRollbacks, toRollbacks)
                     : new String(stored, StandardCharsets.UTF_8);
             Matcher parts = HEADER.matcher(header);
-            if (!parts.matches() || !parts.group(2).equals(identity)) {
+            if (!parts.matches() || !isFor(parts.group(2), identity)) {
                 ledger.close();
-                throw CommandFailedException.usage(
-                        directory + " belongs to other clusters, another prefix or a newer release. Specify another"
-                                + " directory with --state. If a cluster was replaced, the other one may have the"
-                                + " only copy of some writes. " + NEW_LEDGER_ADVICE);
+                throw CommandFailedException.usage(directory
+                        + " belongs to other clusters, another database or prefix, or a newer release. Specify another"
+                        + " directory with --state. If a cluster was replaced, the other one may have the"
+                        + " only copy of some writes. " + NEW_LEDGER_ADVICE);
             }
             ledger.rollbacks.addAll(
                     Objects.requireNonNullElse(parts.group(1), "").lines().toList());
@@ -91,6 +93,12 @@ final class LedgerV1 implements AutoCloseable {
             throw new CommandFailedException(
                     directory + " cannot be opened, or is in use by another mirror: " + e.getMessage());
         }
+    }
+
+    /** Release 0.6.0 could mirror all unsharded databases by their common prefix. A mirror of all databases continues that. */
+    private static boolean isFor(String stored, String identity) {
+        return stored.equals(identity)
+                || (identity.matches("\\S+ \\S+ ") && stored.equals(identity + Database.COMMON_PREFIX));
     }
 
     /** Version 1 contains only the identity. Version 2 precedes it with one line per rollback and an empty line. */
@@ -140,23 +148,29 @@ final class LedgerV1 implements AutoCloseable {
         }
     }
 
-    /** Merges a side's sorted listing with the ledger, and reports every key that was added, changed or removed. */
-    void compare(Side side, Iterable<ListedKey> listing, Consumer<Bytes> differing) {
+    /**
+     * Merges a page of a side's sorted listing with the ledger, and reports every key that was added, changed or removed.
+     *
+     * @param after the last key of the earlier pages, or empty
+     */
+    void compare(Side side, Bytes after, ClusterReads.Page page, Consumer<Bytes> differing) {
         try (RocksIterator rows = db.newIterator()) {
-            rows.seek(new byte[1]);
-            for (ListedKey listed : listing) {
+            rows.seek(after.successor().toArray());
+            for (KeyedRecord listed : page.records()) {
                 for (; rows.isValid() && Bytes.wrap(rows.key()).compareTo(listed.key()) < 0; rows.next()) {
                     differing.accept(Bytes.wrap(rows.key()));
                 }
                 boolean known = rows.isValid() && Bytes.wrap(rows.key()).equals(listed.key());
-                if (!known || !decode(Bytes.wrap(rows.value())).isUnchanged(side, listed.revision())) {
+                if (!known
+                        || !decode(Bytes.wrap(rows.value()))
+                                .isUnchanged(side, listed.record().revision())) {
                     differing.accept(listed.key());
                 }
                 if (known) {
                     rows.next();
                 }
             }
-            for (; rows.isValid(); rows.next()) {
+            for (; page.cursor().isEmpty() && rows.isValid(); rows.next()) {
                 differing.accept(Bytes.wrap(rows.key()));
             }
             rows.status();

@@ -5,17 +5,15 @@ import io.quorate.api.Problem;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.client.ListOptions;
-import io.quorate.client.ListingEndedException;
-import io.quorate.client.Watch;
 import io.quorate.client.WatchEndedException;
-import io.quorate.client.WatchEvent;
-import io.quorate.client.WatchOptions;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.cluster.DatabaseMarkers;
+import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.cluster.ClusterReads;
 import io.quorate.transfer.key.Warnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +39,8 @@ public final class Mirror {
 
     private final ClusterSite from;
     private final ClusterSite to;
-    private final Bytes prefix;
+    private final KeyPrefix scope;
+    private final Numbering numbering;
     private final LedgerV1 ledger;
     private final Reconciler reconciler;
     private final Warnings warnings;
@@ -61,33 +60,25 @@ public final class Mirror {
     public record Status(long lagMillis, long copied, String trouble, List<Integer> evicting) {}
 
     /**
+     * @param scope also selects the database of the target, so the sharded database goes to the sharded one
      * @param state the directory of the ledger
      * @param notes receives warnings, from any thread
      */
     public Mirror(
-            ClusterSite from, ClusterSite to, String keyPrefix, boolean bothWays, Path state, Consumer<String> notes)
+            ClusterSite from, ClusterSite to, KeyPrefix scope, boolean bothWays, Path state, Consumer<String> notes)
             throws CommandFailedException {
         this.from = from;
         this.to = to;
-        prefix = Bytes.utf8(keyPrefix);
-        ledger = LedgerV1.open(state, from.id() + " " + to.id() + " " + keyPrefix, from.rollbacks(), to.rollbacks());
+        this.scope = scope;
+        numbering = from.cluster().keys().numbering();
+        ledger = LedgerV1.open(
+                state,
+                from.id() + " " + to.id() + " " + scope.encode().asUtf8().orElseThrow(),
+                from.rollbacks(),
+                to.rollbacks());
         warnings = new Warnings(notes);
-        definitions = new MirroredDefinitions(from.cluster(), to.cluster(), prefix, bothWays, warnings);
-        DatabaseMarkers atFrom = new DatabaseMarkers(from.client(), false);
-        DatabaseMarkers atTo = new DatabaseMarkers(to.client(), false);
-
-        // Keys are replicated in any order, and the marker of their database may be outside the prefix.
-        this.reconciler = new Reconciler(from, to, ledger, bothWays, System::currentTimeMillis, (target, keys) -> {
-            for (int database : keys.stream()
-                    .map(Databases::of)
-                    .filter(n -> n > 0)
-                    .distinct()
-                    .toList()) {
-                target.pick(atFrom, atTo)
-                        .copy(target.pick(to, from).cluster().keys(), database, prefix)
-                        .ifPresent(warnings::warn);
-            }
-        });
+        definitions = new MirroredDefinitions(from.cluster(), to.cluster(), scope, bothWays, warnings);
+        reconciler = new Reconciler(from, to, ledger, bothWays, System::currentTimeMillis);
     }
 
     public Status status() {
@@ -130,13 +121,10 @@ public final class Mirror {
 
     private void watch(Side side) {
         while (!stopped.isDone()) {
-            try (Watch watch =
-                    side.pick(from, to).client().watch(WatchOptions.of(prefix).withoutValues())) {
-                for (WatchEvent event : watch) {
-                    backlog.onWatchEvent(
-                            side,
-                            event instanceof WatchEvent.Change change ? Optional.of(change.key()) : Optional.empty());
-                }
+            try {
+                side.pick(from, to).watch(scope, changed -> backlog.onWatchEvent(side, changed));
+            } catch (RequestFailedException failure) {
+                pauseOrStop(failure);
             } catch (WatchEndedException ended) {
                 backlog.watchEnded(side);
                 if (!ended.why().is(Problem.POSITION_GONE)) {
@@ -175,35 +163,47 @@ public final class Mirror {
             if (reconciler.copyCollection(key)) {
                 return true;
             }
-            lastError = "the collection " + Printable.of(key.toString()) + " changes faster than it can be read";
+            lastError =
+                    "the collection " + Printable.of(numbering.describe(key)) + " changes faster than it can be read";
         } catch (RequestFailedException failure) {
-            pauseOrStop(failure.isInvalidRequest() ? failure.withAdvice("The key is " + key + ".") : failure);
+            pauseOrStop(
+                    failure.isInvalidRequest()
+                            ? failure.withAdvice("The key is " + numbering.describe(key) + ".")
+                            : failure);
         }
         return false;
     }
 
     private void compare(Side side) {
         while (!stopped.isDone()) {
-            List<Bytes> differing = new ArrayList<>();
             try {
-                ClusterSite site = side.pick(from, to);
                 reconciler.requireNoRollback(side);
-                ledger.compare(
-                        side, site.client().list(ListOptions.of(prefix).pageSize(ScanRequest.MAX_LIMIT)), key -> {
-                            differing.add(key);
-                            if (differing.size() == ROUND_KEYS) {
-                                round(differing);
-                                differing.clear();
-                            }
-                        });
-                round(differing);
+                compare(side, side.pick(from, to).cluster().keys());
                 return;
-            } catch (ListingEndedException ended) {
-                pauseOrStop(RequestFailedException.of(ended.why()));
             } catch (RequestFailedException failure) {
                 pauseOrStop(failure);
             }
         }
+    }
+
+    private void compare(Side side, ClusterKeys keys) throws RequestFailedException {
+        List<Bytes> differing = new ArrayList<>();
+        Optional<String> cursor = Optional.empty();
+        Bytes last = Bytes.EMPTY;
+        do {
+            ClusterReads.Page page =
+                    keys.list(scope, new ListOptions(scope.name(), ScanRequest.MAX_LIMIT, cursor, false));
+            ledger.compare(side, last, page, key -> {
+                differing.add(key);
+                if (differing.size() == ROUND_KEYS) {
+                    round(differing);
+                    differing.clear();
+                }
+            });
+            last = page.records().isEmpty() ? last : page.records().getLast().key();
+            cursor = page.cursor();
+        } while (cursor.isPresent());
+        round(differing);
     }
 
     private void round(List<Bytes> keys) {
@@ -228,7 +228,7 @@ public final class Mirror {
                 }
                 pauseOrStop(
                         failure.isInvalidRequest()
-                                ? failure.withAdvice("The key is " + keys.getFirst() + ".")
+                                ? failure.withAdvice("The key is " + numbering.describe(keys.getFirst()) + ".")
                                 : failure);
             }
         }

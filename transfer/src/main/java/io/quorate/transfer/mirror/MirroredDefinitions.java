@@ -1,8 +1,9 @@
 package io.quorate.transfer.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -19,24 +20,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Copies the definitions of search indexes and, without a prefix, the libraries of functions beside a {@link Mirror}, which
- * sees no reserved keys. They have no time at which they were written, so with both directions the differences are only named.
+ * Copies the definitions of search indexes and, for all databases, the libraries of functions beside a {@link Mirror}, which
+ * sees only keys. They have no time at which they were written, so with both directions the differences are only named.
  * Not thread-safe.
  */
 final class MirroredDefinitions {
     private final Cluster source;
     private final Cluster target;
-    private final Bytes prefix;
+    private final KeyPrefix scope;
     private final boolean bothWays;
     private final Warnings warnings;
     private final IndexCopier copier;
     private List<Bytes> copiedLibraries = List.of();
 
     /** @param warnings receives a loss for what has failed. The next round repeats that */
-    MirroredDefinitions(Cluster source, Cluster target, Bytes prefix, boolean bothWays, Warnings warnings) {
+    MirroredDefinitions(Cluster source, Cluster target, KeyPrefix scope, boolean bothWays, Warnings warnings) {
         this.source = source;
         this.target = target;
-        this.prefix = prefix;
+        this.scope = scope;
         this.bothWays = bothWays;
         this.warnings = warnings;
         this.copier = new IndexCopier(warnings);
@@ -50,7 +51,7 @@ final class MirroredDefinitions {
             warnings.lose("Warning: the search indexes cannot be read: " + unavailable.getMessage());
         }
         try {
-            if (prefix.isEmpty()) {
+            if (scope.spansDatabases()) {
                 updateLibraries();
             }
         } catch (RequestFailedException | CommandException unavailable) {
@@ -60,20 +61,21 @@ final class MirroredDefinitions {
 
     private void updateIndexes() throws RequestFailedException {
         List<String> unread = new ArrayList<>();
-        List<Item.Indexes> ours = StoredIndexes.read(source.keys(), Cluster.RedisPort.NONE, prefix, unread::add);
+        List<Item.Indexes> ours = StoredIndexes.read(source.keys(), Cluster.RedisPort.NONE, scope, unread::add);
         List<Item.Indexes> theirs =
-                bothWays ? StoredIndexes.read(target.keys(), target::redis, prefix, unread::add) : List.of();
+                bothWays ? StoredIndexes.read(target.keys(), target::redis, scope, unread::add) : List.of();
         unread.forEach(warnings::warn);
         // Indexes that could not be read must not be dropped.
-        for (int database = 1; database < Databases.COUNT && unread.isEmpty(); database++) {
-            IndexCatalog wanted = catalog(ours, database);
-            IndexCatalog other = catalog(theirs, database);
+        for (Database database : unread.isEmpty() ? Database.UNSHARDED : List.<Database>of()) {
+            int number = target.keys().numbering().number(database);
+            IndexCatalog wanted = catalog(ours, source.keys().numbering().number(database));
+            IndexCatalog other = catalog(theirs, number);
             if (bothWays && !wanted.equals(other)) {
-                warnings.warn("Warning: --both-ways does not copy search indexes, and those of "
-                        + Databases.prefix(database) + " differ: the source has " + StoredIndexes.names(wanted)
-                        + ", and the target " + StoredIndexes.names(other) + ".");
-            } else if (!bothWays && copier.hasChanged(database, wanted)) {
-                copy(database, wanted);
+                warnings.warn("Warning: --both-ways does not copy search indexes, and those of database " + number
+                        + " differ: the source has " + StoredIndexes.names(wanted) + ", and the target "
+                        + StoredIndexes.names(other) + ".");
+            } else if (!bothWays && copier.hasChanged(number, wanted)) {
+                copy(number, wanted);
             }
         }
     }

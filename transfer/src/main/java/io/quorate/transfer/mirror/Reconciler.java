@@ -4,7 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
 import io.quorate.transfer.key.WholeKey;
@@ -43,19 +43,13 @@ final class Reconciler {
     private final LedgerV1 ledger;
     private final boolean bothWays;
     private final LongSupplier clock;
-    private final Preparation preparation;
-    private Map<Integer, EvictingDatabase> evicting = Map.of();
-    private long evictingUntilMillis = Long.MIN_VALUE;
 
-    /** What a cluster needs before keys are created or replaced in it. */
-    interface Preparation {
-        void beforeWriting(Side target, List<Bytes> keys) throws RequestFailedException;
-    }
+    private Map<Database, EvictingDatabase> evicting = Map.of();
+    private long evictingUntilMillis = Long.MIN_VALUE;
 
     private record Step(Side target, Site.Copy copy, CommonAncestor before, long expiresMillis) {}
 
-    Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays, LongSupplier clock, Preparation preparation) {
-        this.preparation = preparation;
+    Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays, LongSupplier clock) {
         this.clock = clock;
         this.from = from;
         this.to = to;
@@ -106,11 +100,6 @@ final class Reconciler {
                     continue;
                 }
             }
-            if ((atFrom.isEmpty() || atTo.isEmpty()) && isMarker(key, bothWays ? atFrom.or(() -> atTo) : atTo)) {
-                // Without its marker, the keys that only this cluster has in the database would fall to database 0.
-                before = CommonAncestor.NONE;
-                updates.put(key, before);
-            }
             if (bothWays || atFrom.isPresent() || !before.equals(CommonAncestor.NONE)) {
                 Side target = bothWays ? before.winner(atFrom, atTo).other() : Side.TO;
                 Optional<Record> version = target.pick(atTo, atFrom);
@@ -131,29 +120,23 @@ final class Reconciler {
 
     /** A key that the target may have evicted is not copied until it changes, because that would only evict another. */
     private boolean isEvicted(Bytes key, Record original, CommonAncestor base) {
-        int stored = Databases.of(key);
-        if (stored == 0
-                || key.equals(Databases.prefix(stored))
+        if (Database.of(key).isSharded()
                 || !base.isUnchanged(Side.FROM, original.revision())
                 || !base.to().sent().isEmpty()) {
             return false;
         }
-        Optional<EvictingDatabase> database = Optional.ofNullable(evicting().get(stored))
+        Optional<EvictingDatabase> database = Optional.ofNullable(evicting().get(Database.of(key)))
                 .filter(found -> found.limit().policy().mayEvict(original.expiresMillis() != Record.NEVER));
         database.ifPresent(found -> incomplete.add(found.number()));
         return database.isPresent();
     }
 
-    private synchronized Map<Integer, EvictingDatabase> evicting() {
+    private synchronized Map<Database, EvictingDatabase> evicting() {
         if (clock.getAsLong() >= evictingUntilMillis) {
             evicting = to.evicting();
             evictingUntilMillis = clock.getAsLong() + LIMITS_MILLIS;
         }
         return evicting;
-    }
-
-    private static boolean isMarker(Bytes key, Optional<Record> record) {
-        return record.filter(found -> Databases.isMarker(key, found.value())).isPresent();
     }
 
     private static boolean isCollection(Optional<Record> record) {
@@ -189,7 +172,7 @@ final class Reconciler {
             CommonAncestor before = ledger.get(key);
             requireNoRegression(Side.FROM, before, version);
             requireNoRollback(Side.FROM);
-            preparation.beforeWriting(Side.TO, List.of(key));
+
             ledger.save(Map.of(key, before.sending(Side.TO, version, replaced)));
             Optional<Revision> written = to.write(whole, CommonAncestor.revisionOf(replaced));
             if (written.isPresent()) {
@@ -264,13 +247,6 @@ final class Reconciler {
             return List.of();
         }
         requireNoRollback(target.other());
-        preparation.beforeWriting(
-                target,
-                steps.stream()
-                        .map(Step::copy)
-                        .filter(copy -> copy.version().isPresent())
-                        .map(Site.Copy::key)
-                        .toList());
         Iterator<Optional<Revision>> written = ChunkedStrings.write(
                         target.pick(to, from),
                         target.pick(from, to),

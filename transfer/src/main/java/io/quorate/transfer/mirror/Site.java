@@ -5,6 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
+import io.quorate.core.key.Database;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
 import io.quorate.transfer.cluster.ClusterKeys;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The mirror's view of one cluster. Calls block, and accept up to one batch of keys. Thread-safe. */
+/** The mirror's view of one cluster. Calls block, and accept up to one batch of stored keys. Thread-safe. */
 interface Site {
     /**
      * A conditional write of {@code version}, or a deletion if it is empty, that requires the {@code expected} revision.
@@ -24,11 +25,11 @@ interface Site {
     record Copy(Bytes key, Optional<Record> version, Revision expected, Optional<ElementSpool> elements)
             implements ClusterKeys.Write {
         @Override
-        public Command command() {
+        public Command command(Bytes name) {
             Condition unchanged = ClusterKeys.unchanged(expected);
             return version.<Command>map(record ->
-                            new Command.Put(key, record.value(), unchanged, ClusterKeys.until(record.expiresMillis())))
-                    .orElseGet(() -> new Command.Delete(key, unchanged));
+                            new Command.Put(name, record.value(), unchanged, ClusterKeys.until(record.expiresMillis())))
+                    .orElseGet(() -> new Command.Delete(name, unchanged));
         }
     }
 
@@ -49,8 +50,8 @@ interface Site {
                 .getFirst();
     }
 
-    /** Returns the databases that evict, by their stored numbers. */
-    Map<Integer, EvictingDatabase> evicting();
+    /** Returns the databases that evict. */
+    Map<Database, EvictingDatabase> evicting();
 
     /** See {@code ClusterReads.collection}. */
     Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException;

@@ -7,7 +7,8 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
@@ -21,6 +22,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A pipelined connection to Redis, Sentinel or Quorate, which can also receive a replication stream. An error that a
@@ -139,16 +142,16 @@ public final class RespClient implements AutoCloseable {
         return pair.size() == 2 ? Optional.of(text(pair.getLast())) : Optional.empty();
     }
 
-    /** Converts between a stored database number and that of this server's clients, which REDIS_DATABASE may swap. */
-    public int swapped(int database) {
-        return RedisConfig.swapped(database, Integer.parseInt(info.getOrDefault("quorate_redis_database", "0")));
+    /** Returns the numbers of the databases of a Quorate worker. */
+    public Numbering numbering() {
+        return new Numbering(Integer.parseInt(info.getOrDefault("quorate_redis_database", "0")));
     }
 
-    /** Returns the stored numbers of the databases that have keys. */
+    /** Returns the databases that have keys. */
     public List<Integer> databases() throws IOException, CommandFailedException {
         return section("keyspace").keySet().stream()
                 .filter(name -> name.matches("db\\d{1,9}"))
-                .map(name -> swapped(Integer.parseInt(name.substring("db".length()))))
+                .map(name -> Integer.parseInt(name.substring("db".length())))
                 .toList();
     }
 
@@ -156,12 +159,40 @@ public final class RespClient implements AutoCloseable {
         return section("quorate").getOrDefault("cluster_id", "");
     }
 
-    /** Selects a database by its stored number. No reply may be outstanding. */
+    /** No reply may be outstanding. */
     public void select(int database) throws IOException, CommandFailedException {
-        if (swapped(database) != selected) {
-            call("SELECT", swapped(database));
-            selected = swapped(database);
+        if (database != selected) {
+            call("SELECT", database);
+            selected = database;
         }
+    }
+
+    public void select(Database ofQuorate) throws IOException, CommandFailedException {
+        select(numbering().number(ofQuorate));
+    }
+
+    /** Runs a command in each database, in one pipeline. Returns the replies or errors of those that could be selected. */
+    public Map<Integer, Reply> inEach(List<Integer> databases, String command) throws UnavailableException {
+        Iterator<Reply> replies = pipeline(
+                        databases.stream()
+                                .<List<?>>flatMap(database -> Stream.of(List.of("SELECT", database), List.of(command)))
+                                .toList(),
+                        each -> each)
+                .iterator();
+        Map<Integer, Reply> found = new TreeMap<>();
+        for (int database : databases) {
+            boolean isSelected = !(replies.next() instanceof Reply.ErrorReply);
+            Reply reply = replies.next();
+            if (isSelected) {
+                selected = database;
+                found.put(database, reply);
+            }
+        }
+        return found;
+    }
+
+    public void scan(Database ofQuorate, Sink<List<Bytes>> consumer) throws IOException, CommandFailedException {
+        scan(numbering().number(ofQuorate), consumer);
     }
 
     /** Lists a database. The consumer may use this connection. */

@@ -2,15 +2,12 @@ package io.quorate.transfer.admin;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.quorate.core.redis.ReservedKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
@@ -37,7 +34,8 @@ public final class StoringWorker implements AutoCloseable {
 
     /** Returns a partition map with one worker and no partitions. */
     public static String map(String cluster, String worker) {
-        return "{'cluster':'%s','version':1,'partitions':0,'workers':{'w1':{'http':'%s'}}}".formatted(cluster, worker);
+        return "{'cluster':'%s','version':1,'shardedDatabase':0,'partitions':0,'workers':{'w1':{'http':'%s'}}}"
+                .formatted(cluster, worker);
     }
 
     public String address() {
@@ -62,14 +60,13 @@ public final class StoringWorker implements AutoCloseable {
         respond(exchange, 200, "{'items':[" + applied.repeat(items.size()).substring(1) + "]}");
     }
 
-    /** Returns the response to a batch that reads indexes or libraries, of which there are none; empty for any other request. */
-    public static Optional<String> notFound(String body) {
-        int reads = body.split(ReservedKeys.INDEXES + "|" + ReservedKeys.FUNCTIONS, -1).length - 1;
-        String item = "{'status':404,'type':'urn:quorate:problem:key-not-found','detail':'No key.',"
-                + "'outcome':'not_applied','retryable':false}";
-        return Optional.of(String.join(",", Collections.nCopies(reads, item.replace('\'', '"'))))
-                .filter(_ -> reads > 0)
-                .map(items -> "{\"items\":[" + items + "]}");
+    /** Responds to a request for the indexes or the libraries, of which there are none. */
+    public static void noDefinitions(HttpExchange exchange) throws IOException {
+        if (exchange.getRequestURI().getPath().equals("/functions")) {
+            reject(exchange, 404, "key-not-found", "No libraries.");
+        } else {
+            respond(exchange, 200, "{'databases':[]}");
+        }
     }
 
     public static void reject(HttpExchange exchange, int status, String problem, String detail) throws IOException {

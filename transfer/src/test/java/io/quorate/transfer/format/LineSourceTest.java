@@ -7,10 +7,13 @@ import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.WholeKey;
+import io.quorate.transfer.redis.Resp;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +52,8 @@ class LineSourceTest {
     }
 
     private static Item found(Bytes key, Value value, long expiresMillis) {
-        return Item.ofStored(WholeKey.of(new KeyedRecord(key, Record.of(value, Revision.NONE, 0, expiresMillis))));
+        return new Item.Key(
+                Item.UNNUMBERED, WholeKey.of(new KeyedRecord(key, Record.of(value, Revision.NONE, 0, expiresMillis))));
     }
 
     private static Item found(String key, String value) {
@@ -87,8 +91,10 @@ class LineSourceTest {
         assertThat(only("{\"key\":\"k\",\"value\":42}")).isEqualTo(found("k", "42"));
         assertThat(only("{\"key\":\"k\",\"value\":{\"a\":1.50}}")).isEqualTo(found("k", "{\"a\":1.50}"));
         assertThat(only("{\"key\":\"k\",\"value\":\"v\",\"revision\":\"7-41\"}"))
-                .isEqualTo(Item.ofStored(WholeKey.of(new KeyedRecord(
-                        Bytes.utf8("k"), Record.of(Value.json("v"), new Revision(7, 41), 0, Record.NEVER)))));
+                .isEqualTo(new Item.Key(
+                        Item.UNNUMBERED,
+                        WholeKey.of(new KeyedRecord(
+                                Bytes.utf8("k"), Record.of(Value.json("v"), new Revision(7, 41), 0, Record.NEVER)))));
     }
 
     @ParameterizedTest
@@ -104,7 +110,9 @@ class LineSourceTest {
                 "{\"value\":\"v\"}                        | exactly one of key and keyBase64",
                 "{\"key\":\"k\",\"keyBase64\":\"aw==\",\"value\":1} | exactly one of key and keyBase64",
                 "{\"key\":1,\"value\":1}                  | key must be a string",
-                "{\"key\":\"\",\"value\":1}               | a key must have 1 to 4096 bytes",
+                "{\"db\":256,\"key\":\"\",\"value\":1}    | db must be",
+                "{\"db\":\"1\",\"key\":\"\",\"value\":1}  | db must be",
+                "{\"indexesBase64\":\"\"}                 | requires db",
                 "{\"keyBase64\":1234,\"value\":1}         | keyBase64 is not valid Base64",
                 "{\"key\":\"k\",\"valueBase64\":\"!\"}    | valueBase64 is not valid Base64",
                 "{\"key\":\"k\",\"value\":\"\\ud83d\"}    | surrogate",
@@ -120,6 +128,21 @@ class LineSourceTest {
             assertThat(item.cause()).isEqualTo(Item.Cause.MALFORMED);
             assertThat(item.reason()).contains(why);
         });
+    }
+
+    @Test
+    void definitionsSurviveTheirLines() throws Exception {
+        IndexCatalog catalog = IndexCatalog.empty();
+        catalog.add(Resp.arguments("FT.CREATE", "i", "SCHEMA", "t", "TAG"));
+
+        for (Item item :
+                List.of(new Item.Indexes(3, catalog, List.of()), new Item.Libraries(List.of(Bytes.utf8("a"))))) {
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            RecordLine.write(item, line);
+            assertThat(line.toString(StandardCharsets.UTF_8))
+                    .matches("\\{\"(db\":3,\"indexes|functions)Base64\":\"[^\"]+\"}\n");
+            assertThat(reads(line.toByteArray())).containsExactly(new Entry("line 1", item));
+        }
     }
 
     @Test

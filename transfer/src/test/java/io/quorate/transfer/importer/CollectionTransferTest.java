@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
-import io.quorate.api.Partitioning;
-import io.quorate.core.redis.StagingKeys;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.export.DirectoryTarget;
@@ -57,7 +56,7 @@ class CollectionTransferTest {
         String summary = "{\"value\":\"{\\\"type\\\":\\\"list\\\",\\\"length\\\":600}\",\"contentType\":\""
                 + CollectionSummary.CONTENT_TYPE + "\"}";
         cluster.put(Bytes.utf8("q"), summary);
-        cluster.put(StagingKeys.of(Bytes.utf8("q"), 1, 1, new Partitioning(1)), summary);
+
         cluster.put(Bytes.utf8("z"), "{\"value\":\"v\"}");
         cluster.collections = (target, _) -> {
             cursors.add(target.replaceAll(".*cursor=([^&]*).*|.*", "$1"));
@@ -71,7 +70,7 @@ class CollectionTransferTest {
 
     private void export(ExportTarget target, boolean resume) throws Exception {
         try (target) {
-            new Exporter(cluster.keys, Cluster.RedisPort.NONE, "", target, _ -> {}, new Warnings(_ -> {}))
+            new Exporter(cluster.keys, Cluster.RedisPort.NONE, KeyPrefix.ALL, target, _ -> {}, new Warnings(_ -> {}))
                     .run("", resume);
         }
     }
@@ -94,12 +93,12 @@ class CollectionTransferTest {
         serve(List.of(3, 3).iterator());
         export(new JsonLinesTarget(root.resolve("out")), false);
 
-        String head = "{\"key\":\"q\",\"type\":\"list\",\"revision\":\"1-3\",\"part\":";
+        String head = "{\"db\":16,\"key\":\"q\",\"type\":\"list\",\"revision\":\"1-3\",\"part\":";
         assertThat(Files.readAllLines(root.resolve("out")))
                 .containsExactly(
                         head + "0,\"more\":true,\"elements\":" + values(500, "1-3") + "}",
                         head + "1,\"more\":false,\"elements\":" + values(100, "1-3") + "}",
-                        "{\"key\":\"z\",\"value\":\"v\",\"revision\":\"7-41\"}");
+                        "{\"db\":16,\"key\":\"z\",\"value\":\"v\",\"revision\":\"7-41\"}");
     }
 
     @Test
@@ -107,8 +106,8 @@ class CollectionTransferTest {
         Path file = root.resolve("out");
         serve(IntStream.range(1, 99).iterator());
 
-        assertThatThrownBy(() -> export(new DirectoryTarget(root.resolve("folder")), false))
-                .hasMessageContainingAll("(q)", "only strings");
+        assertThatThrownBy(() -> export(new DirectoryTarget(root.resolve("folder"), FakeCluster.NUMBERING), false))
+                .hasMessageContainingAll("(q in database 16)", "only strings");
         assertThatThrownBy(() -> export(new JsonLinesTarget(file), false)).hasMessageContaining("malformed");
         assertThat(file).doesNotExist();
         assertThat(root.resolve("folder")).doesNotExist();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
@@ -37,11 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ExporterTest {
 
     private static final String LINES = """
-            {"key":"a","value":"text","revision":"7-41"}
-            {"key":"b\\n\\"é","value":"{}","contentType":"application/json","revision":"7-41"}
-            {"key":"c","value":"","revision":"7-41","expiresMillis":1700000060000}
-            {"key":"user:1","valueBase64":"/wA=","contentType":"image/png","revision":"7-41"}
-            {"keyBase64":"/wA=","value":"v","revision":"7-41"}
+            {"db":16,"key":"a","value":"text","revision":"7-41"}
+            {"db":16,"key":"b\\n\\"é","value":"{}","contentType":"application/json","revision":"7-41"}
+            {"db":16,"key":"c","value":"","revision":"7-41","expiresMillis":1700000060000}
+            {"db":16,"key":"user:1","valueBase64":"/wA=","contentType":"image/png","revision":"7-41"}
+            {"db":16,"keyBase64":"/wA=","value":"v","revision":"7-41"}
             """;
 
     @TempDir
@@ -68,7 +70,13 @@ class ExporterTest {
     private long export(ExportTarget target, String prefix, boolean resume) throws IOException, CommandFailedException {
         AtomicLong keys = new AtomicLong();
         try (target) {
-            new Exporter(cluster.keys, Cluster.RedisPort.NONE, prefix, target, keys::set, new Warnings(notes::add))
+            new Exporter(
+                            cluster.keys,
+                            Cluster.RedisPort.NONE,
+                            prefix.isEmpty() ? KeyPrefix.ALL : KeyPrefix.of(Database.SHARDED, Bytes.utf8(prefix)),
+                            target,
+                            keys::set,
+                            new Warnings(notes::add))
                     .run("", resume);
             return keys.get();
         }
@@ -116,7 +124,8 @@ class ExporterTest {
     void aDirectoryHasOneFilePerKey() throws Exception {
         Files.createDirectory(directory);
 
-        assertThat(export(new DirectoryTarget(directory), "", false)).isEqualTo(5);
+        assertThat(export(new DirectoryTarget(directory, FakeCluster.NUMBERING), "", false))
+                .isEqualTo(5);
         assertThat(files()).isEqualTo(expectedFiles());
         assertThat(names()).containsExactly("all");
     }
@@ -126,7 +135,9 @@ class ExporterTest {
         assertThat(export(new JsonLinesTarget(file), "user", false)).isEqualTo(1);
         assertThat(export(new JsonLinesTarget(root.resolve("none")), "other", false))
                 .isZero();
-        assertThat(Files.readString(file)).startsWith("{\"key\":\"user:1\"").hasLineCount(1);
+        assertThat(Files.readString(file))
+                .startsWith("{\"db\":16,\"key\":\"user:1\"")
+                .hasLineCount(1);
         assertThat(root.resolve("none")).isEmptyFile();
     }
 
@@ -176,12 +187,13 @@ class ExporterTest {
         for (int page = 0; page < 3; page++) {
             cluster.failsAt = page;
             assertThatExceptionOfType(RequestFailedException.class)
-                    .isThrownBy(() -> export(new DirectoryTarget(directory), "", false));
+                    .isThrownBy(() -> export(new DirectoryTarget(directory, FakeCluster.NUMBERING), "", false));
             assertThat(names()).containsExactly("all.export-progress", "all.part");
 
             cluster.failsAt = -1;
             cluster.pages = 0;
-            assertThat(export(new DirectoryTarget(directory), "", true)).isEqualTo(5);
+            assertThat(export(new DirectoryTarget(directory, FakeCluster.NUMBERING), "", true))
+                    .isEqualTo(5);
             assertThat(cluster.pages).isEqualTo(3 - page);
             assertThat(files()).isEqualTo(expectedFiles());
             assertThat(names()).containsExactly("all");
@@ -233,27 +245,50 @@ class ExporterTest {
                 .withMessageContaining("lost its snapshot");
     }
 
+    private void fillTwoDatabases() {
+        List.of("a", "b").forEach(key -> cluster.put(Bytes.utf8(key), "{\"value\":\"old\"}"));
+        List.of("a", "b", "c").forEach(key -> cluster.put(FakeCluster.stored(0, key), "{\"value\":\"old\"}"));
+    }
+
+    @Test
+    void aFolderResumesAfterTheKeysOfASubdirectory() throws Exception {
+        cluster.records.clear();
+        fillTwoDatabases();
+        List.of("~1", "~2").forEach(key -> cluster.put(Bytes.utf8(key), "{\"value\":\"old\"}"));
+        cluster.failsAt = 3;
+        assertThatExceptionOfType(RequestFailedException.class)
+                .isThrownBy(() -> export(new DirectoryTarget(directory, FakeCluster.NUMBERING), "", false));
+        cluster.failsAt = -1;
+        cluster.pages = 0;
+
+        assertThat(export(new DirectoryTarget(directory, FakeCluster.NUMBERING), "", true))
+                .isEqualTo(7);
+        assertThat(cluster.pages).isEqualTo(1);
+        assertThat(directory.toFile().list()).hasSize(5);
+        assertThat(directory.resolve("db=0").toFile().list()).containsOnly("a", "b", "c");
+    }
+
     @Test
     void aResumedFolderLacksTheKeysThatWereDeletedFromItsDatabase() throws Exception {
         Path folder = file.resolveSibling("folder");
         cluster.records.clear();
-        List.of("a", "b", "{redis:1}a", "{redis:1}b", "{redis:1}c")
-                .forEach(key -> cluster.put(Bytes.utf8(key), "{\"value\":\"old\"}"));
+        fillTwoDatabases();
         cluster.failsAt = 2;
         assertThatExceptionOfType(RequestFailedException.class)
-                .isThrownBy(() -> export(new DirectoryTarget(folder), "", false));
+                .isThrownBy(() -> export(new DirectoryTarget(folder, FakeCluster.NUMBERING), "", false));
         cluster.failsAt = -1;
-        cluster.records.remove(Bytes.utf8("{redis:1}a"));
+        cluster.records.remove(FakeCluster.stored(0, "a"));
 
-        assertThat(export(new DirectoryTarget(folder), "", true)).isEqualTo(4);
-        assertThat(folder.toFile().list()).hasSize(4);
+        assertThat(export(new DirectoryTarget(folder, FakeCluster.NUMBERING), "", true))
+                .isEqualTo(4);
+        assertThat(folder.toFile().list()).containsOnly("a", "b", "db=0");
+        assertThat(folder.resolve("db=0").toFile().list()).containsOnly("b", "c");
     }
 
     @Test
     void aResumedExportReadsItsDatabaseAgain() throws Exception {
         cluster.records.clear();
-        List.of("a", "b", "{redis:1}a", "{redis:1}b", "{redis:1}c")
-                .forEach(key -> cluster.put(Bytes.utf8(key), "{\"value\":\"old\"}"));
+        fillTwoDatabases();
         cluster.failsAt = 2;
         assertThatExceptionOfType(RequestFailedException.class)
                 .isThrownBy(() -> export(new JsonLinesTarget(file), "", false));
@@ -261,7 +296,7 @@ class ExporterTest {
         cluster.records.values().forEach(record -> record.put("value", "new"));
 
         assertThat(export(new JsonLinesTarget(file), "", true)).isEqualTo(5);
-        assertThat(Files.readAllLines(file)).allMatch(line -> line.contains("redis") == line.contains("new"));
+        assertThat(Files.readAllLines(file)).allMatch(line -> line.startsWith("{\"db\":0,") == line.contains("new"));
     }
 
     @Test
@@ -288,12 +323,12 @@ class ExporterTest {
         refused(() -> new JsonLinesTarget(Path.of("/dev/null")), "is not a regular file");
         refused(() -> new JsonLinesTarget(root), "is not a regular file");
         refused(() -> new JsonLinesTarget(Path.of("/")), "is no");
-        refused(() -> new DirectoryTarget(root.getRoot()), "is");
+        refused(() -> new DirectoryTarget(root.getRoot(), FakeCluster.NUMBERING), "is");
         Files.writeString(root.resolve("all.ndjson.part"), "mine");
         refused(() -> export(new JsonLinesTarget(file), "", false), "does not belong to an export");
         Files.createDirectory(directory);
         Files.writeString(directory.resolve("mine"), "mine");
-        refused(() -> new DirectoryTarget(directory), "already exists");
+        refused(() -> new DirectoryTarget(directory, FakeCluster.NUMBERING), "already exists");
         assertThat(directory.resolve("mine")).hasContent("mine");
         assertThat(root.resolve("all.ndjson.part")).hasContent("mine");
     }
@@ -305,12 +340,12 @@ class ExporterTest {
                 .isThrownBy(() -> export(new JsonLinesTarget(file), "", false));
         cluster.failsAt = -1;
 
-        refused(() -> export(new JsonLinesTarget(file), "user", true), "with the prefix ''");
+        refused(() -> export(new JsonLinesTarget(file), "user", true), "another --prefix");
         Files.writeString(root.resolve("all.ndjson.part"), "");
         refused(() -> export(new JsonLinesTarget(file), "", true), "truncated");
         Files.writeString(root.resolve("all.ndjson.export-progress"), "{");
         refused(() -> export(new JsonLinesTarget(file), "", true), "run the command without --resume");
-        Files.writeString(root.resolve("all.ndjson.export-progress"), "{\"format\":2,\"prefix\":\"\"}");
+        Files.writeString(root.resolve("all.ndjson.export-progress"), "{\"format\":1,\"prefix\":\"\"}");
         refused(() -> export(new JsonLinesTarget(file), "", true), "another release");
         assertThat(export(new JsonLinesTarget(file), "", false)).isEqualTo(5);
     }

@@ -5,6 +5,9 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.Bytes;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.http.ConnectionSecurity;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.StoringWorker;
@@ -40,10 +43,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** A fake worker that serves pages and batches over HTTP, one request at a time, and injects failures. */
 final class FakeCluster implements AutoCloseable {
     private static final int ATTEMPTS = 3;
+    static final Numbering NUMBERING = new Numbering(16);
     static final long NOW_MILLIS = 1_700_000_000_000L;
     static final FileFormats FORMATS = new FileFormats(
             new TextFormats(TextFormats.Quotes.AUTO, _ -> false),
-            () -> DatabaseMapping.of(Optional.empty(), false),
+            DatabaseMapping.ALL,
             false,
             AppendOnlyFiles.LaterWrites.UNKNOWN);
 
@@ -53,7 +57,7 @@ final class FakeCluster implements AutoCloseable {
 
     private static final JsonMapper MAPPER = new JsonMapper();
 
-    /** The members of each listed item, other than its key and revision. */
+    /** The members of each listed item, other than its key and revision, by stored key. */
     final NavigableMap<Bytes, ObjectNode> records = new TreeMap<>();
 
     /** The size of each batch received. */
@@ -106,6 +110,14 @@ final class FakeCluster implements AutoCloseable {
 
     private synchronized void handle(HttpExchange exchange) throws IOException {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        if (exchange.getRequestURI().getPath().equals("/map")) {
+            respond(exchange, 200, "{\"shardedDatabase\":" + NUMBERING.sharded() + "}");
+            return;
+        }
+        if (exchange.getRequestURI().getPath().matches("/functions|/indexes/definitions")) {
+            StoringWorker.noDefinitions(exchange);
+            return;
+        }
         if (exchange.getRequestURI().getPath().startsWith("/collections/")) {
             var response = collections.apply(exchange.getRequestURI().toString(), body);
             respond(exchange, response.getKey(), response.getValue());
@@ -115,23 +127,16 @@ final class FakeCluster implements AutoCloseable {
             respond(exchange, 200, "{\"items\":[],\"cursor\":\"id.\"}");
             return;
         }
-        Optional<String> reads = StoringWorker.notFound(body);
-        if (reads.isPresent()) {
-            respond(exchange, 200, reads.get());
-            return;
-        }
         if (!body.isEmpty()) {
             batches.add(MAPPER.readTree(body).path("items").size());
         }
+        String target = exchange.getRequestURI().toString();
         if (fails()) {
             respond(exchange, failureStatus, failure);
         } else if (tooLarge.test(body)) {
             respond(exchange, 413, problem("value-too-large", "not_applied"));
         } else {
-            respond(
-                    exchange,
-                    200,
-                    (body.isEmpty() ? page(exchange.getRequestURI().toString()) : batch(body)).toString());
+            respond(exchange, 200, (body.isEmpty() ? page(target) : batch(database(target), body)).toString());
         }
     }
 
@@ -158,6 +163,10 @@ final class FakeCluster implements AutoCloseable {
         records.put(key, (ObjectNode) MAPPER.readTree(members));
     }
 
+    static Bytes stored(int database, String name) {
+        return NUMBERING.database(database).stored(Bytes.utf8(name));
+    }
+
     private boolean fails() {
         if (failsAt == 0 && failures > 0) {
             failures--;
@@ -169,13 +178,15 @@ final class FakeCluster implements AutoCloseable {
 
     private JsonNode page(String target) {
         pages++;
-        Bytes prefix = Bytes.utf8(parameter(target, "prefix"));
+        KeyPrefix scope = parameter(target, "db").equals("all")
+                ? KeyPrefix.ALL
+                : KeyPrefix.of(database(target), Bytes.utf8(parameter(target, "prefix")));
         Bytes from = Bytes.wrap(
                 Base64.getUrlDecoder().decode(parameter(target, "cursor").replace("id%2E", "")));
         ObjectNode page = MAPPER.createObjectNode();
         ArrayNode listed = page.putArray("items");
         for (Map.Entry<Bytes, ObjectNode> each : records.tailMap(from, true).entrySet()) {
-            if (!each.getKey().startsWith(prefix)) {
+            if (!scope.contains(each.getKey())) {
                 continue;
             }
             if (listed.size() == pageKeys) {
@@ -186,11 +197,16 @@ final class FakeCluster implements AutoCloseable {
                                 .encodeToString(each.getKey().toArray()));
                 break;
             }
-            ObjectNode item = listed.addObject();
-            RecordLine.put(item, "key", each.getKey());
+            Database database = Database.of(each.getKey());
+            ObjectNode item = listed.addObject().put("db", NUMBERING.number(database));
+            RecordLine.put(item, "key", database.name(each.getKey()));
             item.put("revision", "7-41").setAll(each.getValue());
         }
         return page;
+    }
+
+    private static Database database(String target) {
+        return NUMBERING.database(Integer.parseInt(parameter(target, "db")));
     }
 
     private static String parameter(String target, String name) {
@@ -202,12 +218,12 @@ final class FakeCluster implements AutoCloseable {
         return "";
     }
 
-    private JsonNode batch(String body) {
+    private JsonNode batch(Database database, String body) {
         JsonNode requested = MAPPER.readTree(body).path("items");
         ObjectNode response = MAPPER.createObjectNode();
         ArrayNode results = response.putArray("items");
         requested.forEach(item -> results.add(items.apply(Optional.of((ObjectNode) item))
-                .map(this::write)
+                .map(each -> write(database, each))
                 .orElseGet(() -> result(503, problem("no-quorum", "not_applied")))));
         return response;
     }
@@ -216,13 +232,15 @@ final class FakeCluster implements AutoCloseable {
         return ((ObjectNode) MAPPER.readTree(members)).put("status", status);
     }
 
-    private ObjectNode write(ObjectNode item) {
+    private ObjectNode write(Database database, ObjectNode item) {
         if (item.has("status")) {
             return item;
         }
-        Bytes key = item.has("key")
-                ? Bytes.utf8(item.path("key").stringValue())
-                : Bytes.wrap(Base64.getDecoder().decode(item.path("keyBase64").stringValue()));
+        Bytes key = database.stored(
+                item.has("key")
+                        ? Bytes.utf8(item.path("key").stringValue())
+                        : Bytes.wrap(Base64.getDecoder()
+                                .decode(item.path("keyBase64").stringValue())));
         if (item.path("op").asString("").equals("get")) {
             return Objects.requireNonNull(records.get(key))
                     .deepCopy()

@@ -2,12 +2,12 @@ package io.quorate.transfer.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.key.Numbering;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,16 +23,16 @@ class ForeignFormatsTest {
                 new ByteArrayInputStream(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)),
                 FakeCluster.FORMATS);
         List<String> errors = new ArrayList<>();
-        input.opener().open(new Warnings(found::add)).copyTo(new KeyTarget() {
+        input.opener().open(() -> Numbering.DEFAULT, new Warnings(found::add)).copyTo(new KeyTarget() {
             @Override
-            public void write(Item item) throws IOException {
-                WholeKey each = item.stored();
+            public void write(Item item) {
+                WholeKey each = ((Item.Key) item).whole();
                 found.add(each.key().asUtf8().orElseThrow() + "="
                         + each.record().value().bytes().asUtf8().orElseThrow());
             }
 
             @Override
-            public void write(String location, Item item) throws IOException {
+            public void write(String location, Item item) {
                 if (item instanceof Item.Rejected) {
                     errors.add(location + ": " + item);
                 } else {

@@ -110,13 +110,13 @@ class ImportFormatsTest {
 
     @Test
     void anOversizedLineIsRejectedAndTheOthersAreWritten() throws Exception {
-        String large = "{\"key\":\"large\",\"value\":\"" + "v".repeat(6_400_000) + "\"}\n";
+        String large = "{\"key\":\"large\",\"value\":\"" + "v".repeat(12_800_000) + "\"}\n";
         Result ending = read(PLAN, text(large + "{\"key\":\"a\",\"value\":\"1\"}"));
 
         assertThat(ending.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(ending.counts().refused()).isEqualTo(1);
         assertThat(ending.counts().written()).isEqualTo(1);
-        assertThat(notes).singleElement().asString().startsWith("line 1: the line has 64");
+        assertThat(notes).singleElement().asString().startsWith("line 1: the line has 128");
     }
 
     @Test

@@ -3,10 +3,13 @@ package io.quorate.transfer.importer;
 import static io.quorate.transfer.importer.FakeCluster.NOW_MILLIS;
 import static io.quorate.transfer.importer.FakeCluster.problem;
 import static io.quorate.transfer.importer.FakeCluster.result;
+import static io.quorate.transfer.importer.FakeCluster.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.cluster.Cluster;
@@ -15,6 +18,7 @@ import io.quorate.transfer.export.ExportTarget;
 import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.export.JsonLinesTarget;
 import io.quorate.transfer.importer.Importer.Result;
+import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.key.Warnings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -26,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,25 +100,78 @@ class ImporterTest {
         cluster.put(Bytes.utf8(".c"), "{\"value\":\"\",\"expiresMillis\":1700000060000}");
         cluster.put(Bytes.utf8("k".repeat(300)), "{\"valueBase64\":\"/wA=\",\"contentType\":\"image/png\"}");
         cluster.put(Bytes.wrap(new byte[] {-1, 0}), "{\"value\":\"v\"}");
+        for (int database : List.of(0, 16)) {
+            for (String name : List.of("", ".quorate-functions", ".quorate-search-indexes", "db=0")) {
+                cluster.put(FakeCluster.stored(database, name), "{\"value\":\"" + database + "\"}");
+            }
+        }
+        cluster.put(FakeCluster.stored(3, "{redis:1}x"), "{\"value\":\"v\"}");
         Map<Bytes, ObjectNode> before = new TreeMap<>(cluster.records);
         Path directory = root.resolve("folder");
-        for (ExportTarget target : List.of(new JsonLinesTarget(file), new DirectoryTarget(directory))) {
-            new Exporter(cluster.keys, Cluster.RedisPort.NONE, "", target, _ -> {}, new Warnings(_ -> {}))
+        for (ExportTarget target :
+                List.of(new JsonLinesTarget(file), new DirectoryTarget(directory, FakeCluster.NUMBERING))) {
+            new Exporter(cluster.keys, Cluster.RedisPort.NONE, KeyPrefix.ALL, target, _ -> {}, new Warnings(_ -> {}))
                     .run("", false);
             target.close();
         }
 
         for (ImportInput input : List.of(
-                ImportInput.file(file, FakeCluster.FORMATS),
-                ImportInput.directory(directory, FakeCluster.FORMATS.text()))) {
+                ImportInput.file(file, FakeCluster.FORMATS), ImportInput.directory(directory, FakeCluster.FORMATS))) {
             cluster.records.clear();
             ended(
                     read(PLAN, input),
                     ExitCode.OK,
-                    "5 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
+                    "14 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
             assertThat(cluster.records).isEqualTo(before);
         }
         assertThat(progress).doesNotExist();
+    }
+
+    @Test
+    void aLineWithoutADatabaseHasTheStoredKeyOfAnEarlierRelease() throws Exception {
+        Result result = read(
+                PLAN,
+                line("a"),
+                "{\"key\":\"{redis:16}\",\"value\":\"Redis database\",\"contentType\":\"application/vnd.quorate.redis-database\"}",
+                line("{redis:16}user:42"),
+                line("{redis:3}"),
+                line("{redis:300}x"));
+
+        assertThat(result.counts().total()).isEqualTo(4);
+        assertThat(result.databases()).containsExactly(0, 3, 16);
+        assertThat(cluster.records)
+                .containsOnlyKeys(stored(16, "a"), stored(0, "user:42"), stored(3, ""), stored(16, "{redis:300}x"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 5, , Database 0 also", "0:7, , 7, Database 16 also", "0, 0, 0, ''"})
+    void theOptionChoosesAndRenumbersDatabases(String option, @Nullable Integer ofA, @Nullable Integer ofB, String note)
+            throws Exception {
+        Files.writeString(file, "db,key,value\n,a,v\n0,b,v\n");
+        DatabaseMapping mapping = DatabaseMapping.parse(Optional.empty(), List.of(option));
+
+        read(
+                PLAN,
+                ImportInput.file(
+                        file,
+                        new FileFormats(
+                                FakeCluster.FORMATS.text(), mapping, false, FakeCluster.FORMATS.laterWrites())));
+
+        assertThat(cluster.records.keySet())
+                .containsExactlyElementsOf(Stream.concat(
+                                Stream.ofNullable(ofA).map(database -> stored(database, "a")),
+                                Stream.ofNullable(ofB).map(database -> stored(database, "b")))
+                        .toList());
+        assertThat(String.join("", notes)).startsWith(note).matches(text -> text.isEmpty() == note.isEmpty());
+    }
+
+    @Test
+    void aNameOfTheShardedDatabaseNeverReachesAnother() throws Exception {
+        Result result = read(PLAN, "{\"db\":16,\"key\":\"{redis:16}a\",\"value\":\"v\"}");
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(notes).singleElement().asString().endsWith("use 'a' with --db 0");
+        assertThat(cluster.records).isEmpty();
     }
 
     @Test
@@ -163,12 +222,19 @@ class ImporterTest {
     void thePrefixIsPrependedToEveryKey() throws Exception {
         ImportOptions plan = new ImportOptions("old:", false, false, false, true, false);
         ended(
-                read(plan, line("a"), "{\"keyBase64\":\"/w==\",\"value\":1}", line("k".repeat(4_093))),
+                read(
+                        plan,
+                        line("a"),
+                        "{\"keyBase64\":\"/w==\",\"value\":1}",
+                        line("k".repeat(Limits.MAX_KEY_BYTES - 3))),
                 ExitCode.OK,
                 "2 written, 1 skipped (0 expired, 0 existing, 1 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.records.keySet())
                 .containsExactly(Bytes.utf8("old:a"), Bytes.wrap(new byte[] {'o', 'l', 'd', ':', -1}));
-        assertThat(notes).singleElement().asString().contains("line 3: with its prefix the key has 4097 bytes");
+        assertThat(notes)
+                .singleElement()
+                .asString()
+                .contains("line 3: with its prefix the key has " + (Limits.MAX_KEY_BYTES + 1) + " bytes");
     }
 
     @Test
@@ -368,7 +434,7 @@ class ImporterTest {
 
         Result ending = read(
                 new ImportOptions("", false, false, false, skips, false),
-                ImportInput.directory(Path.of(directory + "/"), FakeCluster.FORMATS.text()));
+                ImportInput.directory(Path.of(directory + "/"), FakeCluster.FORMATS));
         assertThat(ending.exitCode()).isEqualTo(exitCode);
         assertThat(ending.counts().written()).isEqualTo(written);
         assertThat(cluster.records).hasSize(written);
@@ -387,14 +453,14 @@ class ImporterTest {
             Files.writeString(directory.resolve("k%03d".formatted(i)), "{\"value\": \"v\"}");
         }
         Files.writeString(directory.resolve("k200"), "");
-        assertThat(read(PLAN, ImportInput.directory(directory, FakeCluster.FORMATS.text()))
+        assertThat(read(PLAN, ImportInput.directory(directory, FakeCluster.FORMATS))
                         .stopped()
                         .orElseThrow())
                 .startsWith("file k200: ");
         Files.writeString(directory.resolve("k200"), "{\"value\": \"fixed\"}");
 
         ended(
-                read(RESUME, ImportInput.directory(directory, FakeCluster.FORMATS.text())),
+                read(RESUME, ImportInput.directory(directory, FakeCluster.FORMATS)),
                 ExitCode.OK,
                 "300 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");
         assertThat(cluster.batches).containsExactly(128, 128, 44);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.SizeLimit;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
 import io.quorate.transfer.key.WholeKey;
 import java.util.List;
@@ -14,17 +14,19 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RoomCheckTest {
-    private static final SizeLimit LIMIT = new SizeLimit(1, 2 << 20, SizeLimit.Policy.ALLKEYS_LRU);
+    private static final SizeLimit LIMIT = new SizeLimit(new Database(1), 2 << 20, SizeLimit.Policy.ALLKEYS_LRU);
 
     private static List<WholeKey> keys(int database) {
         return IntStream.range(0, 1_000)
                 .mapToObj(key -> WholeKey.of(
-                        Databases.stored(database, Bytes.utf8("key" + key)), Bytes.wrap(new byte[1_500]), Record.NEVER))
+                        new Database(database).stored(Bytes.utf8("key" + key)),
+                        Bytes.wrap(new byte[1_500]),
+                        Record.NEVER))
                 .toList();
     }
 
     private static RoomCheck check(long usedBytes, boolean keysExist) {
-        return new RoomCheck(() -> Map.of(1, new EvictingDatabase(1, LIMIT, usedBytes)), _ -> keysExist);
+        return new RoomCheck(() -> Map.of(LIMIT.database(), new EvictingDatabase(1, LIMIT, usedBytes)), _ -> keysExist);
     }
 
     @Test

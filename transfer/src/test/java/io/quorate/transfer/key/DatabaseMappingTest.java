@@ -17,7 +17,8 @@ class DatabaseMappingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "/, 1, FROM:TO",
+        "/, 1:, FROM:TO",
+        "/, 256, at most 255",
         "/, 0:256, at most 255",
         "/, 0:1 0:2, repeats",
         "/, 0:1 2:1, repeats",
@@ -31,7 +32,7 @@ class DatabaseMappingTest {
     @ParameterizedTest
     @CsvSource({"/, '0:2,1:1,3:3'", "/0, 0:1", "/3, 3:3", "/300, 300:1"})
     void theSuggestionKeepsTheImportedDatabasesApart(String path, String pairs) throws CommandFailedException {
-        assertThat(DatabaseMapping.of(address(path).database(), false).suggestion(List.of(0, 1, 3, 300)))
+        assertThat(DatabaseMapping.parse(address(path).database(), List.of()).suggestion(List.of(0, 1, 3, 300)))
                 .hasValueSatisfying(text -> assertThat(text).endsWith("--db " + pairs + "."));
     }
 }

@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.Numbering;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.redis.Resp;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Definitions travel as items, and are stored as reserved keys. */
+/** Definitions travel as items, and are stored as internal records. */
 class ItemTest {
+    private static Item read(WholeKey stored) {
+        return StoredItems.read(stored, Numbering.DEFAULT::number).orElseThrow();
+    }
+
     @Test
     void definitionsSurviveTheirStoredForm() throws IOException {
         IndexCatalog catalog = IndexCatalog.empty();
@@ -23,8 +28,9 @@ class ItemTest {
         for (Item item : List.of(
                 new Item.Indexes(3, catalog, List.of()),
                 new Item.Libraries(List.of(Bytes.utf8("a"), Bytes.utf8("b"))))) {
-            assertThat(ReservedKeys.matches(item.stored().key())).isTrue();
-            assertThat(Item.ofStored(item.stored())).isEqualTo(item);
+            WholeKey stored = StoredItems.write(item, Numbering.DEFAULT);
+            assertThat(InternalRecord.of(stored.key())).isNotNull();
+            assertThat(read(stored)).isEqualTo(item);
         }
     }
 
@@ -32,14 +38,14 @@ class ItemTest {
     void damagedDefinitionsAreNamedAndDoNotBecomeKeys() {
         Value damaged = Value.raw(Bytes.utf8("damaged"), IndexCatalog.CONTENT_TYPE);
 
-        assertThat(Item.ofStored(WholeKey.of(Databases.stored(3, ReservedKeys.INDEXES), damaged, Record.NEVER)))
+        assertThat(read(WholeKey.of(InternalRecord.INDEXES.in(Numbering.DEFAULT.database(3)), damaged, Record.NEVER)))
                 .isInstanceOfSatisfying(
                         Item.Indexes.class,
                         indexes -> assertThat(indexes.warnings())
                                 .singleElement()
                                 .asString()
-                                .contains("{redis:3}", "damaged"));
-        assertThat(Item.ofStored(WholeKey.of(ReservedKeys.FUNCTIONS, damaged, Record.NEVER)))
+                                .contains("database 3", "damaged"));
+        assertThat(read(WholeKey.of(InternalRecord.FUNCTIONS.in(Database.SHARDED), damaged, Record.NEVER)))
                 .isEqualTo(Item.malformed("the value is not a payload of FUNCTION DUMP"));
     }
 }

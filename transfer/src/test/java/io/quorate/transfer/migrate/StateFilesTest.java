@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Database;
 import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
@@ -25,7 +26,7 @@ class StateFilesTest {
     @Test
     void theStateHasGoldenBytesAndDetectsEveryCorruptedOne(@TempDir Path directory) throws IOException {
         MigrationStateV1 state = new MigrationStateV1(directory);
-        state.put("database.16", "claimed");
+        state.claim(new Database(16));
         state.nextGeneration();
         state.put(state.current("0.start"), 5);
         state.nextGeneration();
@@ -33,7 +34,7 @@ class StateFilesTest {
         Path file = directory.resolve("state");
         assertThat(Files.readString(file))
                 .isEqualTo("quorate-migration 1\n2.0.start=7\ndatabase.16=claimed\ngeneration=2\na8dbf957\n");
-        assertThat(new MigrationStateV1(directory).databases()).containsExactly(16);
+        assertThat(new MigrationStateV1(directory).databases()).containsExactly(new Database(16));
 
         byte[] bytes = Files.readAllBytes(file);
         for (int at = 0; at < bytes.length; at++) {
@@ -66,7 +67,7 @@ class StateFilesTest {
     @Test
     void theHistoryHasGoldenBytesAndOverwritesATornTail(@TempDir Path directory) throws IOException {
         Path path = Files.write(directory.resolve("history"), new byte[3]);
-        DatabaseKey key = new DatabaseKey(1, Bytes.utf8("a"));
+        DatabaseKey key = new DatabaseKey(new Database(1), Bytes.utf8("a"));
         for (boolean isKnown : List.of(false, true)) {
             try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
                 KeyHistory history = new KeyHistory();

@@ -6,16 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.CollectionSummary;
 import io.quorate.api.Element;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.client.ListedKey;
 import io.quorate.core.cluster.SizeLimit;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.transfer.StringElements;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.cluster.ClusterReads;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.WholeKey;
 import java.nio.file.Files;
@@ -26,12 +27,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class ReconcilerTest {
         Runnable beforeWrite = () -> {};
         List<String> rollbacks = List.of();
         List<Element> elements = List.of();
-        Map<Integer, EvictingDatabase> evicting = Map.of();
+        Map<Database, EvictingDatabase> evicting = Map.of();
         long aheadMillis;
         boolean losesRequests;
         boolean losesAnswers;
@@ -108,7 +109,7 @@ class ReconcilerTest {
         }
 
         @Override
-        public Map<Integer, EvictingDatabase> evicting() {
+        public Map<Database, EvictingDatabase> evicting() {
             return evicting;
         }
 
@@ -141,14 +142,41 @@ class ReconcilerTest {
     }
 
     @Test
-    void aMarkerIsNotDeletedBecauseTheTargetMayHaveItsOwnKeysInTheDatabase() {
-        Bytes marker = Databases.prefix(1);
-        from.store(marker, Optional.of(Databases.MARKER), Record.NEVER);
-        pass(false);
-        from.set(marker, "");
-        pass(false);
+    void aLedgerOfAllUnshardedDatabasesContinuesOnlyForAllDatabases() throws CommandFailedException {
+        Path state = directory.resolve("earlier");
+        LedgerV1.open(state, "a b {redis:", List.of(), List.of()).close();
 
-        assertThat(to.at(marker).map(Record::value)).contains(Databases.MARKER);
+        LedgerV1.open(state, "a b ", List.of(), List.of()).close();
+        assertThatThrownBy(() -> LedgerV1.open(state, "a b {", List.of(), List.of()))
+                .hasMessageContaining("belongs to");
+    }
+
+    @Test
+    void aComparisonReportsEachDifferenceOnceAcrossPages() {
+        Stream.of("a", "b", "c", "d", "e").forEach(key -> from.set(Bytes.utf8(key), "v"));
+        pass(false);
+        Stream.of("a", "c", "e").forEach(key -> from.set(Bytes.utf8(key), ""));
+        List<KeyedRecord> left = listing(from);
+        List<String> differing = new ArrayList<>();
+
+        ledger.compare(
+                Side.FROM,
+                Bytes.EMPTY,
+                new ClusterReads.Page(left.subList(0, 1), Optional.of("more")),
+                key -> differing.add(key.toString()));
+        ledger.compare(
+                Side.FROM,
+                left.getFirst().key(),
+                new ClusterReads.Page(left.subList(1, 2), Optional.empty()),
+                key -> differing.add(key.toString()));
+
+        assertThat(differing).containsExactly("a", "c", "e");
+    }
+
+    private static List<KeyedRecord> listing(Memory site) {
+        return site.records.entrySet().stream()
+                .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
+                .toList();
     }
 
     /** Runs a mirror's initial comparison, and returns whether the clusters were already in sync. */
@@ -157,17 +185,12 @@ class ReconcilerTest {
         for (Side side : Side.values()) {
             ledger.compare(
                     side,
-                    side.pick(from, to).records.entrySet().stream()
-                            .map(each -> new ListedKey(
-                                    each.getKey(),
-                                    Optional.empty(),
-                                    each.getValue().revision(),
-                                    OptionalLong.empty()))
-                            .toList(),
+                    Bytes.EMPTY,
+                    new ClusterReads.Page(listing(side.pick(from, to)), Optional.empty()),
                     differing::add);
         }
         try {
-            return new Reconciler(from, to, ledger, bothWays, () -> clock, (_, _) -> {})
+            return new Reconciler(from, to, ledger, bothWays, () -> clock)
                             .reconcile(List.copyOf(differing), stale::add)
                             .isEmpty()
                     && differing.isEmpty();
@@ -254,8 +277,10 @@ class ReconcilerTest {
     @ParameterizedTest
     @CsvSource({"ALLKEYS_LRU, ''", "VOLATILE_LRU, a"})
     void aKeyThatTheTargetMayHaveEvictedIsNotCopiedUntilItChanges(SizeLimit.Policy policy, String expected) {
-        Bytes key = Bytes.utf8("{redis:1}k");
-        to.evicting = Map.of(1, new EvictingDatabase(1, new SizeLimit(1, SizeLimit.MIN_BYTES, policy), 0));
+        Database database = new Database(1);
+        Bytes key = database.stored(KEY);
+        to.evicting =
+                Map.of(database, new EvictingDatabase(1, new SizeLimit(database, SizeLimit.MIN_BYTES, policy), 0));
         from.set(key, "a");
         pass(false);
         assertThat(to.text(key)).isEqualTo("a");
@@ -354,7 +379,7 @@ class ReconcilerTest {
     }
 
     private void copyCollection() throws RequestFailedException {
-        new Reconciler(from, to, ledger, false, () -> clock, (_, _) -> {}).copyCollection(KEY);
+        new Reconciler(from, to, ledger, false, () -> clock).copyCollection(KEY);
     }
 
     @Test
@@ -390,7 +415,7 @@ class ReconcilerTest {
     }
 
     private void reconcile(boolean bothWays) throws RequestFailedException {
-        new Reconciler(from, to, ledger, bothWays, () -> clock, (_, _) -> {}).reconcile(List.of(KEY), stale::add);
+        new Reconciler(from, to, ledger, bothWays, () -> clock).reconcile(List.of(KEY), stale::add);
     }
 
     private void reopen(Path state) throws CommandFailedException {
@@ -424,7 +449,7 @@ class ReconcilerTest {
         to.records.clear();
         to.rollbacks = List.of("salvaged at noon");
 
-        new Reconciler(from, to, ledger, false, () -> clock, (_, _) -> {}).requireNoRollback(Side.TO);
+        new Reconciler(from, to, ledger, false, () -> clock).requireNoRollback(Side.TO);
         reconcile(false);
         assertThat(to.text(KEY)).isEqualTo("a");
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.redis.Databases;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
@@ -57,7 +56,7 @@ class RdbReaderTest {
                 case Item.Key(int database, WholeKey key) -> {
                     try (key) {
                         keys.put(
-                                text(Databases.stored(database, key.key())),
+                                (database == 0 ? "" : database + "/") + text(key.key()),
                                 key.elements()
                                                 .map(RdbReaderTest::describe)
                                                 .orElse(text(
@@ -98,7 +97,7 @@ class RdbReaderTest {
                 "-300",
                 "int32",
                 "70000",
-                "{redis:3}other",
+                "3/other",
                 "database"));
         expected.put("lzf", "ab".repeat(20_000));
         expected.put("list", "0,12,13,-1,-4096,4096,-70000,8388608,-9223372036854775808,,a");

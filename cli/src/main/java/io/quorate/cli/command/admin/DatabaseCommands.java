@@ -7,7 +7,8 @@ import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.core.cluster.SizeLimit;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.node.config.SettingType;
 import io.quorate.platform.failure.CommandFailedException;
@@ -65,7 +66,7 @@ public final class DatabaseCommands extends CommandGroup {
         }
     }
 
-    @Command(name = "list", description = "Lists the databases that have keys or a limit, by their clients' numbers.")
+    @Command(name = "list", description = "Lists the databases that have keys or a limit.")
     static final class ListDatabases extends AdminCommand {
         @Override
         protected void run(AdminClient admin) throws RequestFailedException {
@@ -79,7 +80,7 @@ public final class DatabaseCommands extends CommandGroup {
                 "noeviction, allkeys-lru, allkeys-lfu, allkeys-lrm, allkeys-random, volatile-lru, volatile-lfu, volatile-lrm, volatile-random or volatile-ttl";
         private static final SettingType SIZE = SettingType.size(SizeLimit.MIN_BYTES, SizeLimit.MAX_BYTES);
 
-        @Parameters(index = "0", paramLabel = "DATABASE", description = "Its clients' number, from 0 to 255.")
+        @Parameters(index = "0", paramLabel = "DATABASE", description = "Its number, from 0 to 255.")
         private int database;
 
         @Parameters(index = "1", paramLabel = "SIZE", description = "At least 1MiB, such as 200MiB; or none.")
@@ -95,9 +96,7 @@ public final class DatabaseCommands extends CommandGroup {
         @Override
         protected void run(AdminClient admin) throws RequestFailedException, CommandFailedException {
             boolean isNone = size.equalsIgnoreCase("none") || size.equals("0");
-            require(
-                    database >= 0 && database < Databases.COUNT,
-                    "DATABASE must be from 0 to 255, not " + database + ".");
+            require(Numbering.isValid(database), "DATABASE must be from 0 to 255, not " + database + ".");
             require(
                     isNone || SIZE.accepts(size),
                     "SIZE must be at least 1MiB, such as 200MiB, or none; not '" + size + "'.");
@@ -121,21 +120,20 @@ public final class DatabaseCommands extends CommandGroup {
             name = "allow-writes",
             description = "Makes databases accept writes again after the cutover of a reverse migration.")
     static final class AllowWrites extends RemoteCommand {
-        @Parameters(paramLabel = "DATABASE", description = "Their clients' numbers, from 0 to 255. Default: all.")
+        @Parameters(paramLabel = "DATABASE", description = "Their numbers, from 0 to 255. Default: all.")
         private List<Integer> databases = new ArrayList<>();
 
         @Override
         protected void execute() throws CommandFailedException {
-            Limit.require(
-                    databases.stream().allMatch(each -> each >= 0 && each < Databases.COUNT),
-                    "DATABASE must be from 0 to 255.");
+            Limit.require(databases.stream().allMatch(Numbering::isValid), "DATABASE must be from 0 to 255.");
             List<Integer> chosen = databases.isEmpty()
-                    ? IntStream.range(0, Databases.COUNT).boxed().toList()
+                    ? IntStream.range(0, Database.COUNT).boxed().toList()
                     : databases;
             try (Cluster target = BulkClient.cluster(cluster, out::note);
                     RespClient worker = target.redis()) {
                 WriteBlock.allowWrites(
-                        worker, chosen.stream().map(worker::swapped).toList());
+                        worker,
+                        chosen.stream().map(worker.numbering()::database).toList());
             } catch (IOException e) {
                 throw new CommandFailedException(
                         ExitCode.UNREACHABLE,

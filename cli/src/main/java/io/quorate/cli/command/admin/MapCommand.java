@@ -2,16 +2,19 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.api.Partitioning;
 import io.quorate.cli.command.AdminCommand;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.Table;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.http.controller.AdminApi;
+import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.text.Urls;
 import io.quorate.transfer.admin.AdminClient;
-import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate map}. */
@@ -20,13 +23,18 @@ public final class MapCommand extends AdminCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "KEY", description = "The key. Default: all partitions.")
     private @Nullable String key;
 
+    @Mixin
+    private DatabaseOption database = new DatabaseOption();
+
     @Override
-    protected void run(AdminClient admin) throws RequestFailedException {
+    protected void run(AdminClient admin) throws CommandFailedException {
         if (key == null) {
             AdminApi.Partitions partitions = admin.partitions();
             out.print(table(partitions.partitions(), partitions.summary().hasSlots()), partitions);
         } else {
-            AdminApi.KeyRoute route = admin.route(key);
+            database.check(key, admin::numbering);
+            AdminApi.KeyRoute route =
+                    admin.get("/map?key=" + Urls.encode(key) + database.parameter(), AdminApi.KeyRoute.class);
             out.print(
                     "partition  %s%nprimary    %s%nreplicas   %s%nterm       %s"
                                     .formatted(

@@ -5,7 +5,10 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.command.AdminCommand;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.KeyText;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.storage.backup.Catalog;
@@ -33,6 +36,9 @@ public final class HistoryCommand extends AdminCommand {
     @Parameters(paramLabel = "KEY", description = "The key.")
     private String key = "";
 
+    @Mixin
+    private DatabaseOption database = new DatabaseOption();
+
     @Option(
             names = "--from",
             paramLabel = "TARGET",
@@ -53,6 +59,7 @@ public final class HistoryCommand extends AdminCommand {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw CommandFailedException.usage("--limit must be between 1 and " + MAX_LIMIT + ", not " + limit + ".");
         }
+        Optional<Integer> number = database.number();
         String from = target == null
                 ? admin.backup().backup().map(AdminApi.Backup::target).orElse("")
                 : target;
@@ -62,17 +69,27 @@ public final class HistoryCommand extends AdminCommand {
         Catalog catalog = secrets.open(from, Catalog.Check.EXISTS);
         RestorePoints points = new RestorePoints(catalog);
         RestorePoints.Restorable newest = points.at(Optional.empty(), OptionalInt.empty());
-        List<KeyVersions.Version> versions = catalog.retryingWithoutLostFiles(
-                () -> KeyVersions.of(catalog, newest.point().partitioning(), Bytes.utf8(key), limit));
+        Numbering numbering = catalog.numbering(newest.point());
+        Database chosen = DatabaseOption.prefix(number, key, numbering).database();
+        List<KeyVersions.Version> versions = versions(catalog, newest, chosen);
         versions.forEach(this::print);
         if (points.spans().size() > 1 || !catalog.lost().isEmpty()) {
             out.note("The backup has gaps, so versions may be missing.");
         }
         if (versions.isEmpty()) {
+            boolean isInZero = number.isEmpty()
+                    && numbering.sharded() != 0
+                    && !versions(catalog, newest, numbering.database(0)).isEmpty();
             throw new CommandFailedException(
                     Problem.KEY_NOT_FOUND.exitCode(),
-                    "The backup, which ends at " + newest.time() + ", contains no version of this key.");
+                    "The backup, which ends at " + newest.time() + ", contains no version of this key in database "
+                            + numbering.number(chosen) + (isInZero ? ", but it does in database 0. Add --db 0." : "."));
         }
+    }
+
+    private List<KeyVersions.Version> versions(Catalog catalog, RestorePoints.Restorable newest, Database chosen) {
+        return catalog.retryingWithoutLostFiles(
+                () -> KeyVersions.of(catalog, newest.point().partitioning(), chosen.stored(Bytes.utf8(key)), limit));
     }
 
     private void print(KeyVersions.Version version) {

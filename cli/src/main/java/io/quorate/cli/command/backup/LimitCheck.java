@@ -1,13 +1,13 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.api.Bytes;
 import io.quorate.cli.command.Output;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
-import io.quorate.core.collection.BytePacker;
 import io.quorate.core.collection.CompactSize;
-import io.quorate.core.redis.Databases;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Sentence;
@@ -15,29 +15,25 @@ import io.quorate.storage.backup.Catalog;
 import io.quorate.storage.backup.Replay;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Compares a backup with the size limits of the cluster that it is restored into. */
 final class LimitCheck {
-    private final Map<Integer, AdminApi.Database> byStoredNumber = new TreeMap<>();
+    private final Map<Database, AdminApi.Database> limited = new TreeMap<>();
     private final Consumer<String> notes;
 
     /** Knows no limits if the user may not see them. */
     LimitCheck(AdminClient admin, Consumer<String> notes) {
         this.notes = notes;
         try {
-            int swapped = admin.settings()
-                    .redis()
-                    .filter(redis -> redis.profile().orElse(false))
-                    .flatMap(AdminApi.RedisSettings::database)
-                    .orElse(0);
+            Numbering numbering = admin.numbering();
             admin.get("/admin/databases", AdminApi.DatabaseList.class)
-                    .limited(swapped)
-                    .forEach(each -> byStoredNumber.put(RedisConfig.swapped(each.database(), swapped), each));
+                    .limited(numbering.sharded())
+                    .forEach(each -> limited.put(numbering.database(each.database()), each));
         } catch (RequestFailedException unknown) {
             notes.accept("The size limits of the databases were not checked: "
                     + Sentence.terminated(String.valueOf(unknown.getMessage())));
@@ -47,18 +43,18 @@ final class LimitCheck {
     /** Names the limits of a backup's label that a full restore has left out. */
     void noteOmitted(RedisConfig latest) {
         SizeLimit fallback = latest.defaultLimit();
-        if (fallback.maxBytes() > 0 && byStoredNumber.size() < Databases.COUNT - 1) {
+        if (fallback.maxBytes() > 0 && limited.size() < Database.UNSHARDED.size()) {
             notes.accept(("There is no default size limit, because the backup does not record the limits of that time."
                             + " To set its latest one, run 'CONFIG SET maxmemory %d maxmemory-policy %s'.")
                     .formatted(fallback.maxBytes(), fallback.policy().label()));
         }
         latest.limits().stream()
-                .filter(limit -> latest.hasOwnLimit(limit.database()) && !byStoredNumber.containsKey(limit.database()))
+                .filter(limit -> latest.hasOwnLimit(limit.database()) && !limited.containsKey(limit.database()))
                 .forEach(limit -> notes.accept(("Database %1$d has no size limit, because the backup does not record"
                                 + " the limits of that time. To set its latest one, run 'quorate database limit %1$d %2$d"
                                 + " --policy %3$s'.")
                         .formatted(
-                                latest.shown(limit.database()),
+                                latest.numbering().number(limit.database()),
                                 limit.maxBytes(),
                                 limit.policy().label())));
     }
@@ -66,19 +62,21 @@ final class LimitCheck {
     /**
      * Refuses keys that do not fit even into an empty database. The import stops before other evictions.
      *
-     * @param keyPrefix is prepended to each key
+     * @param into the database that receives the keys, unless each stays in its own
+     * @param prefixBytes the length of what is prepended to each name
      */
-    void checkRoom(Catalog catalog, RestorePoint point, Bytes prefix, Bytes keyPrefix) throws CommandFailedException {
-        if (byStoredNumber.values().stream().noneMatch(LimitCheck::evicts)) {
+    void checkRoom(Catalog catalog, RestorePoint point, KeyPrefix scope, Optional<Database> into, int prefixBytes)
+            throws CommandFailedException {
+        if (limited.values().stream().noneMatch(LimitCheck::evicts)) {
             return;
         }
-        Map<Integer, Long> restored = catalog.retryingWithoutLostFiles(() -> {
-            try (Replay replay = Replay.ofAll(catalog, point, prefix)) {
-                return bytesByDatabase(replay, keyPrefix);
+        Map<Database, Long> restored = catalog.retryingWithoutLostFiles(() -> {
+            try (Replay replay = Replay.ofAll(catalog, point, scope)) {
+                return bytesByDatabase(replay, into, prefixBytes);
             }
         });
-        for (Map.Entry<Integer, Long> each : restored.entrySet()) {
-            AdminApi.Database database = Objects.requireNonNull(byStoredNumber.get(each.getKey()));
+        for (Map.Entry<Database, Long> each : restored.entrySet()) {
+            AdminApi.Database database = Objects.requireNonNull(limited.get(each.getKey()));
             if (each.getValue() > database.maxBytes()) {
                 throw new CommandFailedException(
                         ("Nothing was restored: the keys take about %s, and database %d evicts keys above %s.%s"
@@ -88,7 +86,7 @@ final class LimitCheck {
                                         Output.size(each.getValue()),
                                         database.database(),
                                         Output.size(database.maxBytes()),
-                                        earlierLimit(point, each.getKey()),
+                                        earlierLimit(point, into.isPresent() ? scope.database() : each.getKey()),
                                         SizeLimit.mebibytesFor(each.getValue())));
             }
         }
@@ -98,18 +96,17 @@ final class LimitCheck {
         return !database.policy().equals(SizeLimit.Policy.NOEVICTION.label());
     }
 
-    private Map<Integer, Long> bytesByDatabase(Replay replay, Bytes keyPrefix) {
-        Map<Integer, Long> bytes = new TreeMap<>();
+    private Map<Database, Long> bytesByDatabase(Replay replay, Optional<Database> into, int prefixBytes) {
+        Map<Database, Long> bytes = new TreeMap<>();
         replay.records().forEachRemaining(each -> {
-            Bytes key = BytePacker.join(List.of(keyPrefix, each.key()));
-            int number = Databases.of(key);
-            AdminApi.Database database = byStoredNumber.get(number);
+            Database own = Database.of(each.key());
+            AdminApi.Database database = limited.get(into.orElse(own));
             if (database != null && evicts(database)) {
                 bytes.merge(
-                        number,
+                        into.orElse(own),
                         CompactSize.KEY_BYTES
-                                + key.length()
-                                - Databases.prefix(number).length()
+                                + prefixBytes
+                                + own.namePrefix(each.key()).length()
                                 + replay.valueBytes(each),
                         Long::sum);
             }
@@ -117,7 +114,7 @@ final class LimitCheck {
         return bytes;
     }
 
-    private static String earlierLimit(RestorePoint point, int database) {
+    private static String earlierLimit(RestorePoint point, Database database) {
         return point.redis()
                 .map(then -> then.limitOf(database).maxBytes())
                 .map(bytes ->

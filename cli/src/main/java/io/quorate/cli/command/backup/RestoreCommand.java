@@ -3,11 +3,16 @@ package io.quorate.cli.command.backup;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.AdminCommand;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.key.BulkClient;
+import io.quorate.client.AllDatabases;
 import io.quorate.client.ListOptions;
-import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateException;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.text.Sentence;
@@ -16,7 +21,6 @@ import io.quorate.storage.backup.Replay;
 import io.quorate.storage.backup.RestorePoints;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.cluster.Cluster;
-import io.quorate.transfer.cluster.DatabaseMarkers;
 import io.quorate.transfer.importer.ImportCounts;
 import io.quorate.transfer.importer.ImportInput;
 import io.quorate.transfer.importer.ImportOptions;
@@ -26,6 +30,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +44,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restores a backup, including revisions, into a running cluster that has no keys.",
-            "With --prefix, writes the matching keys into any cluster as new versions. In another cluster, the"
+            "With --prefix or --db, writes the matching keys into any cluster as new versions. In another cluster, the"
                     + " fencing tokens of locks can be lower than before."
         })
 public final class RestoreCommand extends AdminCommand {
@@ -65,21 +70,34 @@ public final class RestoreCommand extends AdminCommand {
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
-            description = "Restores only the keys with this prefix, skipping keys that exist.")
+            description =
+                    "Restores only the keys with this prefix, skipping keys that exist. Without --db, '' stands for the keys of all databases.")
     private @Nullable String prefix;
 
-    @Option(names = "--overwrite", description = "With --prefix: also replaces existing keys. No key is deleted.")
+    @Mixin
+    private DatabaseOption database = new DatabaseOption();
+
+    @Option(
+            names = "--into-db",
+            paramLabel = "N",
+            description = "With --db: writes the keys into this database instead.")
+    private @Nullable Integer intoNumber;
+
+    @Option(
+            names = "--overwrite",
+            description = "With --prefix or --db: also replaces existing keys. No key is deleted.")
     private boolean overwrite;
 
     @Option(
             names = "--prefix-with",
             paramLabel = "TEXT",
-            description = "With --prefix: prepends this text to every key.")
+            description = "With --prefix or --db: prepends this text to the name of every key.")
     private String keyPrefix = "";
 
     @Option(
             names = "--accept-loss",
-            description = "With --prefix: lets a database evict keys, and succeeds without an index that is refused.")
+            description =
+                    "With --prefix or --db: lets a database evict keys, and succeeds without an index that is refused.")
     private boolean acceptsLoss;
 
     @Option(names = "--users", description = "Also restores missing users and roles. Tokens are never restored.")
@@ -87,12 +105,13 @@ public final class RestoreCommand extends AdminCommand {
 
     @Override
     protected void run(AdminClient admin) throws CommandFailedException {
-        if (prefix == null && (overwrite || !keyPrefix.isEmpty())) {
+        boolean isFull = prefix == null && database.number().isEmpty();
+        if (isFull && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
-                    "--overwrite and --prefix-with require --prefix. Use --prefix '' for all keys.");
+                    "--overwrite and --prefix-with require --prefix or --db. Use --prefix '' for all keys.");
         }
-        if (prefix != null) {
-            DatabaseMarkers.requireNamedDatabases(prefix);
+        if (intoNumber != null && (database.number().isEmpty() || !Numbering.isValid(intoNumber))) {
+            throw CommandFailedException.usage("--into-db requires --db, and a number from 0 to 255.");
         }
         Optional<Instant> time =
                 at == null ? Optional.empty() : Optional.of(Timestamps.parse("--at", at, ZoneId.systemDefault()));
@@ -105,7 +124,7 @@ public final class RestoreCommand extends AdminCommand {
                 .findFirst()
                 .ifPresent(lost -> out.note("Some restore points may be lost: " + lost + "."));
         Optional<CommandFailedException> shortfall;
-        if (prefix == null) {
+        if (isFull) {
             operations.restore(BackupSecretOptions.absolute(target), point.location());
             out.print("restored to " + point.time(), BackupTargetCommands.json(point));
             catalog.latestRedisConfig()
@@ -114,11 +133,7 @@ public final class RestoreCommand extends AdminCommand {
                     .ifPresent(latest -> new LimitCheck(admin, out::note).noteOmitted(latest));
             shortfall = isEmpty() ? Optional.of(foundNothing("the backup had no keys", point)) : Optional.empty();
         } else {
-            if (!acceptsLoss) {
-                new LimitCheck(admin, out::note)
-                        .checkRoom(catalog, point.point(), Bytes.utf8(prefix), Bytes.utf8(keyPrefix));
-            }
-            shortfall = write(catalog, point, Bytes.utf8(prefix));
+            shortfall = write(admin, catalog, point);
         }
         if (users) {
             operations.restoreUsers(BackupSecretOptions.absolute(target));
@@ -132,23 +147,38 @@ public final class RestoreCommand extends AdminCommand {
     /** A user who may restore need not be allowed to list keys. */
     private boolean isEmpty() throws CommandFailedException {
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
-            return client.page(ListOptions.of("").pageSize(1)) instanceof PageResult.Page page
-                    && page.items().isEmpty()
-                    && page.cursor().isEmpty();
+            AllDatabases.Page page =
+                    client.allDatabases().page(ListOptions.of("").pageSize(1));
+            return page.items().isEmpty() && page.cursor().isEmpty();
+        } catch (QuorateException unknown) {
+            return false;
         }
     }
 
     /** Returns the failure if everything that could be restored is, but that is nothing, or incomplete. */
-    private Optional<CommandFailedException> write(Catalog catalog, RestorePoints.Restorable point, Bytes keys)
+    private Optional<CommandFailedException> write(AdminClient admin, Catalog catalog, RestorePoints.Restorable point)
             throws CommandFailedException {
+        Numbering ofBackup = catalog.numbering(point.point());
+        KeyPrefix scope = DatabaseOption.scope(database.number(), Objects.requireNonNullElse(prefix, ""), ofBackup);
+        Optional<Integer> into = intoNumber == null ? database.number() : Optional.of(intoNumber);
         ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false, acceptsLoss);
         Warnings warnings = new Warnings(out::note);
         Importer.Result result;
         try (ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
                 Cluster destination = BulkClient.cluster(cluster, out::note)) {
+            if (!acceptsLoss) {
+                Optional<Database> chosen = into.map(destination.keys().numbering()::database);
+                new LimitCheck(admin, out::note)
+                        .checkRoom(
+                                catalog,
+                                point.point(),
+                                scope,
+                                chosen,
+                                Bytes.utf8(keyPrefix).length());
+            }
             result = catalog.retryingWithoutLostFiles(() -> {
-                try (Replay replay = Replay.ofAll(catalog, point.point(), keys)) {
-                    ImportInput input = ImportInput.backup(replay, keys);
+                try (Replay replay = Replay.ofAll(catalog, point.point(), scope)) {
+                    ImportInput input = ImportInput.backup(replay, into);
                     return new Importer(input, options, destination, System::currentTimeMillis, warnings, meter).run();
                 } catch (IOException | CommandFailedException e) {
                     throw new IllegalStateException("importing records does not access files", e);
@@ -160,7 +190,7 @@ public final class RestoreCommand extends AdminCommand {
                 ? Optional.of(
                         CommandFailedException.usage(
                                 "The restore is incomplete; the warnings above name what is missing. To do without it, add --accept-loss."))
-                : ifNothingWritten(result.counts(), point);
+                : ifNothingWritten(result.counts(), catalog, point, scope);
     }
 
     private void report(Importer.Result result, RestorePoints.Restorable point) throws CommandFailedException {
@@ -175,10 +205,13 @@ public final class RestoreCommand extends AdminCommand {
                                     + " It is safe to run it again.")
                             .orElse("The cluster rejected the keys listed above."));
         }
+        result.destination(false).ifPresent(out::note);
         result.counts().revisionNote().ifPresent(out::note);
     }
 
-    private Optional<CommandFailedException> ifNothingWritten(ImportCounts counts, RestorePoints.Restorable point) {
+    private Optional<CommandFailedException> ifNothingWritten(
+            ImportCounts counts, Catalog catalog, RestorePoints.Restorable point, KeyPrefix scope)
+            throws CommandFailedException {
         if (counts.written() + counts.writtenOrExisting() > 0) {
             return Optional.empty();
         }
@@ -188,11 +221,32 @@ public final class RestoreCommand extends AdminCommand {
                     "Nothing was restored: the keys exist in the cluster. To replace their values, add --overwrite"
                             + (at == null ? " and choose a time before the change with --at." : ".")));
         }
+        Numbering numbering = catalog.numbering(point.point());
+        String where = scope.spansDatabases() ? "" : " in database " + numbering.number(scope.database());
+        String had = " had the prefix '" + Objects.requireNonNullElse(prefix, "") + "'";
+        if (database.number().isEmpty()
+                && !scope.spansDatabases()
+                && numbering.sharded() != 0
+                && counts.expired() == 0
+                && hasKeys(catalog, point, KeyPrefix.of(numbering.database(0), scope.name()))) {
+            return Optional.of(new CommandFailedException(
+                    Problem.KEY_NOT_FOUND.exitCode(),
+                    "Nothing was restored: no key" + where + had + " at " + point.time()
+                            + ", but some in database 0 did. Add --db 0."));
+        }
         return Optional.of(foundNothing(
                 counts.expired() > 0
-                        ? "the TTLs have ended of all keys that had the prefix '" + prefix + "'"
-                        : "no key had the prefix '" + prefix + "'",
+                        ? "the TTLs have ended of all keys" + where + " that" + had
+                        : "no key" + where + had,
                 point));
+    }
+
+    private static boolean hasKeys(Catalog catalog, RestorePoints.Restorable point, KeyPrefix scope) {
+        return catalog.retryingWithoutLostFiles(() -> {
+            try (Replay replay = Replay.ofAll(catalog, point.point(), scope)) {
+                return replay.records().hasNext();
+            }
+        });
     }
 
     private static CommandFailedException foundNothing(String reason, RestorePoints.Restorable point) {

@@ -1,11 +1,11 @@
 package io.quorate.cli.command.backup;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.node.access.Secrets;
@@ -30,6 +30,7 @@ import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.ClusterKeys;
 import io.quorate.transfer.export.ClusterSource;
 import io.quorate.transfer.importer.BackupSource;
+import io.quorate.transfer.key.StoredItems;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -217,7 +218,7 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
 
         Set<Long> skipped = new HashSet<>();
         Checksum stored = new Checksum(cutoffMillis, skipped);
-        try (Replay replay = Replay.ofAll(catalog, restorePoint.point(), Bytes.EMPTY)) {
+        try (Replay replay = Replay.ofAll(catalog, restorePoint.point(), KeyPrefix.ALL)) {
             replay.records().forEachRemaining(each -> {
                 if (FieldTimes.of(each.record().value()).earliestMillis() <= cutoffMillis) {
                     skipped.add(each.key().hash(0));
@@ -228,7 +229,8 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         }
         Checksum served = new Checksum(cutoffMillis, skipped);
         try (QuorateClient client = client()) {
-            new ClusterSource(new ClusterKeys(client)).copyTo(item -> served.add(item.stored()));
+            ClusterKeys keys = new ClusterKeys(client);
+            new ClusterSource(keys).copyTo(item -> served.add(StoredItems.write(item, keys.numbering())));
         } catch (IOException | RequestFailedException e) {
             throw new CommandFailedException("The restore test failed: " + e.getMessage());
         }

@@ -3,16 +3,22 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.KeyCalls;
+import io.quorate.client.AllDatabases;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.ReadResult;
+import io.quorate.client.WriteOptions;
 import io.quorate.client.transaction.CommitResult;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.cluster.ClusterKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "The file contains a sequence of JSON items, or the body of a POST /batch. Up to 128 items"
                     + " are sent per request, and each succeeds or fails independently. A body with"
                     + " \"atomic\":true is applied all or nothing, on keys of any partitions.",
+            "An item may name its own database, as in \"db\":0.",
             "The exit code is that of the first item that failed."
         })
 public final class BatchCommand extends KeyClientCommand {
@@ -52,6 +59,9 @@ public final class BatchCommand extends KeyClientCommand {
     @Option(names = "--atomic", description = "Applies all items of the file, at most 128, as one transaction.")
     private boolean atomic;
 
+    /** Only the first missing key is looked for in database 0. */
+    private boolean hasMissed;
+
     @Override
     void run(QuorateClient client) throws CommandFailedException {
         ValueFile.Repeatable content = new ValueFile(file).repeatable();
@@ -65,8 +75,8 @@ public final class BatchCommand extends KeyClientCommand {
             for (long left = requests; left > 0; left--) {
                 BatchInput.Request request = input.next().orElseThrow(() -> CommandFailedException.usage(CHANGED));
                 Optional<RequestFailedException> failure = request.atomic()
-                        ? sendAtomic(client, request.commands())
-                        : sendIndependent(client, request.items());
+                        ? sendAtomic(client, request.entries())
+                        : sendIndependent(client, request.entries());
                 firstFailure = firstFailure.or(() -> failure);
                 if (failure.filter(why -> FATAL_EXIT_CODES.contains(why.exitCode()))
                                 .isPresent()
@@ -82,21 +92,57 @@ public final class BatchCommand extends KeyClientCommand {
     }
 
     /** Returns the first failure. */
-    private Optional<RequestFailedException> sendIndependent(QuorateClient client, List<BatchItem> items)
-            throws RequestFailedException {
-        List<BatchItemResult> results = KeyCalls.batch(client, items, Optional.ofNullable(idempotencyKey));
+    private Optional<RequestFailedException> sendIndependent(QuorateClient client, List<BatchInput.Entry> entries)
+            throws CommandFailedException {
+        List<BatchItem> items = entries.stream().map(BatchInput.Entry::item).toList();
+        List<AllDatabases.Item<BatchItem>> numbered = numbered(client, entries, BatchInput.Entry::item);
+        List<BatchItemResult> results = KeyCalls.batch(() -> !numbered.isEmpty()
+                ? client.allDatabases().batch(numbered, idempotencyKey())
+                : idempotencyKey == null ? client.batch(items) : client.batch(items, idempotencyKey));
         Optional<RequestFailedException> firstFailure = Optional.empty();
         for (int i = 0; i < items.size(); i++) {
             ItemLine line = ItemLine.of(items.get(i), results.get(i));
             out.print(line.text(), line.json());
             firstFailure = firstFailure.or(line::failure);
+            if (results.get(i) instanceof ReadResult.Missing
+                    && entries.get(i).database().isEmpty()
+                    && !hasMissed) {
+                hasMissed = true;
+                database.keyHint(client, items.get(i).key()).ifPresent(out::note);
+            }
         }
         return firstFailure;
     }
 
-    private Optional<RequestFailedException> sendAtomic(QuorateClient client, List<Command> commands) {
+    /** Returns the items with their databases, or none if all are in that of the client. */
+    private <T> List<AllDatabases.Item<T>> numbered(
+            QuorateClient client, List<BatchInput.Entry> entries, Function<BatchInput.Entry, T> item)
+            throws CommandFailedException {
+        if (entries.stream().allMatch(each -> each.database().isEmpty())) {
+            return List.of();
+        }
+        Optional<Integer> given = database.number();
+        int fallback = given.isPresent()
+                ? given.get()
+                : new ClusterKeys(client).numbering().sharded();
+        return entries.stream()
+                .map(each -> new AllDatabases.Item<>(each.database().orElse(fallback), item.apply(each)))
+                .toList();
+    }
+
+    private String idempotencyKey() {
+        return idempotencyKey == null ? UUID.randomUUID().toString() : idempotencyKey;
+    }
+
+    private Optional<RequestFailedException> sendAtomic(QuorateClient client, List<BatchInput.Entry> entries)
+            throws CommandFailedException {
+        List<Command> commands = entries.stream().map(BatchInput.Entry::command).toList();
+        List<AllDatabases.Item<Command>> numbered = numbered(client, entries, BatchInput.Entry::command);
         try {
-            CommitResult.Applied applied = KeyCalls.commit(client, commands, Optional.ofNullable(idempotencyKey));
+            WriteOptions options = WriteOptions.defaults().idempotencyKey(idempotencyKey());
+            CommitResult.Applied applied = KeyCalls.commit(() -> numbered.isEmpty()
+                    ? client.commit(commands, options)
+                    : client.allDatabases().commit(numbered, options));
             for (int i = 0; i < commands.size(); i++) {
                 ItemLine line = ItemLine.of(commands.get(i), applied.items().get(i));
                 out.print(line.text(), line.json());

@@ -50,14 +50,15 @@ final class BatchInput implements AutoCloseable {
      *
      * @param atomic whether the items are applied all or nothing, or else succeed or fail independently
      */
-    record Request(List<BatchItem> items, boolean atomic) {
-        List<Command> commands() {
-            return items.stream()
-                    .map(item -> switch (item) {
-                        case BatchItem.Write(Command command) -> command;
-                        case BatchItem.Read(Bytes key) -> new Command.Get(key);
-                    })
-                    .toList();
+    record Request(List<Entry> entries, boolean atomic) {}
+
+    /** @param database its own, if it has the member {@code db} */
+    record Entry(Optional<Integer> database, BatchItem item) {
+        Command command() {
+            return switch (item) {
+                case BatchItem.Write(Command command) -> command;
+                case BatchItem.Read(Bytes key) -> new Command.Get(key);
+            };
         }
     }
 
@@ -65,7 +66,7 @@ final class BatchInput implements AutoCloseable {
     private final boolean atomic;
     private final String consequence;
     private final Deque<Request> requests = new ArrayDeque<>();
-    private final List<BatchItem> pending = new ArrayList<>();
+    private final List<Entry> pending = new ArrayList<>();
     private long pendingBytes;
     private long items;
 
@@ -132,13 +133,13 @@ final class BatchInput implements AutoCloseable {
             addPending(item(object));
             return;
         }
-        List<BatchItem> batch = new ArrayList<>();
+        List<Entry> batch = new ArrayList<>();
         for (JsonNode item : object.path("items")) {
             batch.add(item(item));
         }
         validateBatch(object, batch.size());
         if (atomic) {
-            for (BatchItem item : batch) {
+            for (Entry item : batch) {
                 addPending(item);
             }
             return;
@@ -146,7 +147,7 @@ final class BatchInput implements AutoCloseable {
         endBatch();
         boolean isAtomic = object.path("atomic").booleanValue(false);
         if (!isAtomic) {
-            for (BatchItem item : batch) {
+            for (Entry item : batch) {
                 requireIndependent(item);
             }
         }
@@ -154,8 +155,8 @@ final class BatchInput implements AutoCloseable {
     }
 
     /** Rejects an item that is valid only in an atomic batch. */
-    private BatchItem requireIndependent(BatchItem item) throws CommandFailedException {
-        if (item instanceof BatchItem.Write(Command.Get _)) {
+    private Entry requireIndependent(Entry item) throws CommandFailedException {
+        if (item.item() instanceof BatchItem.Write(Command.Get _)) {
             throw CommandFailedException.usage("A get can have a condition only in an atomic batch. " + consequence);
         }
         return item;
@@ -176,13 +177,13 @@ final class BatchInput implements AutoCloseable {
     }
 
     /** The item is parsed as the server parses it. Limits on its value are left to the server. */
-    private BatchItem item(JsonNode object) throws CommandFailedException {
+    private Entry item(JsonNode object) throws CommandFailedException {
         if (!(object instanceof ObjectNode members)) {
             throw invalidItem("is not a JSON object");
         } else if (members.has("expiresMillis")) {
             throw invalidItem("has expiresMillis, which this command does not support; use ttl");
         }
-        members.remove(Stream.of("contentType", "ttl")
+        members.remove(Stream.of("contentType", "ttl", "db")
                 .filter(name -> members.path(name).isNull())
                 .toList());
         for (String name : List.of("ifMatch", "ifNoneMatch")) {
@@ -199,8 +200,14 @@ final class BatchInput implements AutoCloseable {
                             : new BatchItem.Write(new Command.Get(key, condition));
                 case Command command -> new BatchItem.Write(command);
             };
+            if (item.key().length() > Limits.MAX_KEY_BYTES) {
+                throw invalidItem("is invalid: The key has " + item.key().length() + " bytes; the limit is "
+                        + Limits.MAX_KEY_BYTES);
+            }
+            Optional<Integer> database =
+                    BatchOperation.database(members).stream().boxed().findFirst();
             items++;
-            return item;
+            return new Entry(database, item);
         } catch (ProblemException invalid) {
             throw invalidItem("is invalid: " + invalid.detail().replaceFirst("\\.$", ""));
         }
@@ -225,8 +232,8 @@ final class BatchInput implements AutoCloseable {
                 + ". Example of an item: {\"op\":\"put\",\"key\":\"a\",\"value\":\"1\"}. " + consequence);
     }
 
-    private void addPending(BatchItem item) throws CommandFailedException {
-        long bytes = BatchRequests.bytes(item);
+    private void addPending(Entry item) throws CommandFailedException {
+        long bytes = BatchRequests.bytes(item.item());
         boolean full = pending.size() == WriteRequest.MAX_COMMANDS;
         if (atomic && (full || pendingBytes + bytes > BatchRequests.MAX_BODY_BYTES)) {
             throw CommandFailedException.usage("A transaction can have at most " + WriteRequest.MAX_COMMANDS

@@ -1,11 +1,11 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Refusal;
-import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Sentence;
 import io.quorate.transfer.admin.AdminClient;
@@ -22,17 +22,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "del-prefix",
         description = {
-            "Deletes all keys with a prefix, and shows its progress.",
-            "It keeps the keys of every Redis database that neither --db nor the prefix names.",
+            "Deletes all keys of one database that have a prefix, and shows its progress.",
             "The deletion is not atomic: keys deleted before a failure stay deleted, and the command can"
                     + " be run again. With -o json, the outcome is then partly_applied, or unknown if some"
                     + " deletions are in doubt."
         })
 public final class DeletePrefixCommand extends RemoteCommand {
-    @Parameters(
-            index = "0",
-            paramLabel = "PREFIX",
-            description = "The key prefix; \"\" for all keys of the sharded database.")
+    @Parameters(index = "0", paramLabel = "PREFIX", description = "The key prefix; \"\" for all keys of the database.")
     private String prefix = "";
 
     @Option(names = "--yes", description = "Confirms the deletion.")
@@ -47,21 +43,14 @@ public final class DeletePrefixCommand extends RemoteCommand {
             throw CommandFailedException.usage("This deletes every key of one database that starts with '" + prefix
                     + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
         }
+        database.number();
         requireReachable();
-        database.resolve(cluster);
-        if (database.isGiven() && prefix.isEmpty()) {
-            throw CommandFailedException.usage("To empty a Redis database, use FLUSHDB.");
-        }
-        database.requireInside(prefix);
-        if (!database.isGiven() && Databases.spansDatabases(Bytes.utf8(prefix))) {
-            out.note(
-                    "The keys of Redis databases, which begin with {redis:N}, are kept. Use --db or FLUSHDB for those.");
-        }
         long deleted = 0;
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
+            QuorateClient selected = database.select(client, prefix);
             Optional<String> cursor = Optional.empty();
             do {
-                switch (client.deletePrefix(database.storedKey(prefix), cursor)) {
+                switch (selected.deletePrefix(Bytes.utf8(prefix), cursor)) {
                     case DeletePrefixResult.Deleted(long count, Optional<String> next) -> {
                         deleted += count;
                         cursor = next;
@@ -76,6 +65,9 @@ public final class DeletePrefixCommand extends RemoteCommand {
                     out.note(deleted + " keys deleted so far");
                 }
             } while (cursor.isPresent());
+            if (deleted == 0) {
+                database.prefixHint(client, prefix).ifPresent(out::note);
+            }
         } catch (RequestFailedException failure) {
             if (deleted == 0) {
                 throw failure;

@@ -1,5 +1,6 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
@@ -21,7 +22,12 @@ abstract class KeyClientCommand extends RemoteCommand {
     @Mixin
     DatabaseOption database = new DatabaseOption();
 
-    /** Sends the requests and prints the result. */
+    /** The key or prefix that the command names, if there is one. */
+    String name() {
+        return "";
+    }
+
+    /** Sends the requests with the client of the database, and prints the result. */
     abstract void run(QuorateClient client) throws CommandFailedException;
 
     /** Runs the command with a client that has the default settings. */
@@ -31,7 +37,7 @@ abstract class KeyClientCommand extends RemoteCommand {
                 builder.deadline(FILE_TIMEOUT.multipliedBy(2)).attemptTimeout(FILE_TIMEOUT);
             }
         })) {
-            run(client);
+            run(database.select(client, name()));
         }
     }
 
@@ -46,7 +52,7 @@ abstract class KeyClientCommand extends RemoteCommand {
     @Override
     protected void execute() throws CommandFailedException {
         try {
-            database.resolve(cluster);
+            database.number();
             run();
         } catch (RequestFailedException failure) {
             throw worker.withAdvice(failure);

@@ -3,6 +3,7 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.AdminCommand;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Terminal;
@@ -49,7 +50,11 @@ public final class KeyCommands {
             if (file == null && result instanceof ReadResult.NotServed(Refusal why) && why.is(Problem.BAD_REQUEST)) {
                 CollectionPrinter.print(client, keyBytes(), firstPage(client, why), out);
             } else {
-                print(KeyCalls.found(keyBytes(), result));
+                try {
+                    print(KeyCalls.found(keyBytes(), result));
+                } catch (RequestFailedException failure) {
+                    throw withHint(client, failure);
+                }
             }
         }
 
@@ -102,7 +107,7 @@ public final class KeyCommands {
     /** {@code quorate keys}. */
     @Command(
             name = "keys",
-            description = "Lists the keys of the cluster, or the keys stored on one worker. Without --worker,"
+            description = "Lists the keys of a database, or those that one worker stores. Without --worker,"
                     + " it fails if a partition is unavailable.")
     public static final class Keys extends AdminCommand {
         private static final int PAGE = 1_000;
@@ -120,15 +125,23 @@ public final class KeyCommands {
                 description = "The key prefix. Default: all keys.")
         private @Nullable String prefixArgument;
 
+        @Mixin
+        private DatabaseOption database = new DatabaseOption();
+
         @Override
         protected void run(AdminClient client) throws CommandFailedException {
             if (prefixOption != null && prefixArgument != null) {
                 throw CommandFailedException.usage("Specify the prefix either as an argument or with --prefix.");
             }
+            String prefix = prefixArgument != null ? prefixArgument : Objects.requireNonNullElse(prefixOption, "");
+            database.check(prefix, client::numbering);
             Optional<String> cursor = Optional.empty();
             do {
-                JsonNode page = page(client, cursor);
+                JsonNode page = page(client, prefix, cursor);
                 page.path(worker == null ? "items" : "keys").forEach(this::print);
+                page.path("hint")
+                        .stringValueOpt()
+                        .ifPresent(hint -> out.note(hint.replaceFirst("db=0\\.$", "--db 0.")));
                 cursor = Optional.of(page.path("cursor").asString("")).filter(text -> !text.isEmpty());
             } while (cursor.isPresent() && !out.isClosed());
         }
@@ -146,9 +159,9 @@ public final class KeyCommands {
          * The cluster's keys are read from the leaders, because a union of replicas can miss partitions and recent
          * writes.
          */
-        private JsonNode page(AdminClient client, Optional<String> cursor) throws RequestFailedException {
-            String prefix = prefixArgument != null ? prefixArgument : Objects.requireNonNullElse(prefixOption, "");
-            String query = "limit=" + PAGE + "&prefix=" + Urls.encode(prefix)
+        private JsonNode page(AdminClient client, String prefix, Optional<String> cursor)
+                throws CommandFailedException {
+            String query = "limit=" + PAGE + "&prefix=" + Urls.encode(prefix) + database.parameter()
                     + cursor.map(from -> "&cursor=" + Urls.encode(from)).orElse("");
             if (worker != null) {
                 return client.json("/ui/api/keys?" + query + "&worker=" + Urls.encode(worker));

@@ -68,6 +68,11 @@ public final class LockCommand extends KeyClientCommand {
     }
 
     @Override
+    String name() {
+        return name;
+    }
+
+    @Override
     void run(QuorateClient client) throws CommandFailedException {
         Duration timeToLive = ttl == null ? Lease.DEFAULT_TTL : duration("--ttl", ttl);
         Duration wait = timeout == null ? ChronoUnit.FOREVER.getDuration() : duration("--timeout", timeout);

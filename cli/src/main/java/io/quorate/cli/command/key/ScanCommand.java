@@ -11,11 +11,9 @@ import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
 import io.quorate.client.Refusal;
-import io.quorate.core.redis.Databases;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.cluster.DatabaseMarkers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +62,11 @@ public final class ScanCommand extends KeyClientCommand {
     private @Nullable String from;
 
     @Override
+    String name() {
+        return prefix;
+    }
+
+    @Override
     void run() throws CommandFailedException {
         if (limit != null && limit < 1) {
             throw CommandFailedException.usage("--limit must be at least 1.");
@@ -77,31 +80,18 @@ public final class ScanCommand extends KeyClientCommand {
         }
         try (QuorateClient counter = client(builder -> builder.deadline(COUNT_TIMEOUT));
                 QuorateClient probe = client(_ -> {})) {
-            Thread reports = Thread.ofVirtual().start(() -> report(probe));
+            QuorateClient selected = database.select(probe, prefix);
+            Thread reports = Thread.ofVirtual().start(() -> report(selected));
             try {
-                long keys = count(counter, probe);
+                long keys = KeyCalls.count(database.select(counter, prefix), Bytes.utf8(prefix));
                 out.print(Long.toString(keys), Map.of("count", keys));
+                if (keys == 0) {
+                    database.prefixHint(probe, prefix).ifPresent(out::note);
+                }
             } finally {
                 reports.interrupt();
             }
         }
-    }
-
-    private long count(QuorateClient counter, QuorateClient probe) throws RequestFailedException {
-        Bytes stored = database.storedKey(prefix);
-        if (database.isGiven() && Databases.spansDatabases(stored)) {
-            try {
-                return probe.list(ListOptions.of(stored)).stream()
-                        .filter(each -> database.shows(each.key()))
-                        .count();
-            } catch (ListingEndedException ended) {
-                throw RequestFailedException.notApplied(ended.why());
-            }
-        }
-        boolean includesMarker = prefix.isEmpty()
-                && database.stored() > 0
-                && new DatabaseMarkers(probe, false).state(database.stored()) == DatabaseMarkers.State.MARKED;
-        return KeyCalls.count(counter, stored) - (includesMarker ? 1 : 0);
     }
 
     /**
@@ -109,7 +99,7 @@ public final class ScanCommand extends KeyClientCommand {
      * needs the same partitions, so requesting one distinguishes a slow count from a blocked one.
      */
     private void report(QuorateClient probe) {
-        ListOptions oneKey = new ListOptions(database.storedKey(prefix), 1, Optional.empty(), false);
+        ListOptions oneKey = new ListOptions(Bytes.utf8(prefix), 1, Optional.empty(), false);
         String before = "";
         while (Pause.millis(REPORT_MILLIS)) {
             out.note("Still counting.");
@@ -128,16 +118,17 @@ public final class ScanCommand extends KeyClientCommand {
         long printed = 0;
         try {
             int pageSize = limit == null ? ListOptions.PAGE_SIZE : (int) Math.min(limit, ListOptions.PAGE_SIZE);
-            for (ListedKey each : client.list(
-                    new ListOptions(database.storedKey(prefix), pageSize, Optional.ofNullable(from), values))) {
-                if (!database.shows(each.key())) {
-                    continue;
-                }
+            for (ListedKey each :
+                    client.list(new ListOptions(Bytes.utf8(prefix), pageSize, Optional.ofNullable(from), values))) {
+
                 out.print(line(each), json(each));
                 printed++;
                 if ((limit != null && printed == limit) || out.isClosed()) {
                     return;
                 }
+            }
+            if (printed == 0 && from == null) {
+                database.prefixHint(client, prefix).ifPresent(out::note);
             }
         } catch (ListingEndedException ended) {
             OptionalLong remaining = limit == null ? OptionalLong.empty() : OptionalLong.of(limit - printed);
@@ -153,7 +144,7 @@ public final class ScanCommand extends KeyClientCommand {
 
     /** Without {@code --values}, a pipe receives no summaries of collections, because scripts expect only keys. */
     private String line(ListedKey each) {
-        String key = KeyText.onOneLine(database.clientKey(each.key()));
+        String key = KeyText.onOneLine(each.key());
         return each.value()
                 .filter(_ -> values || Terminal.isStdout())
                 .map(value -> key + "\t" + KeyText.onOneLine(value.bytes()))
@@ -161,7 +152,7 @@ public final class ScanCommand extends KeyClientCommand {
     }
 
     private Map<String, Object> json(ListedKey each) {
-        Map<String, Object> json = KeyText.json(database.clientKey(each.key()));
+        Map<String, Object> json = KeyText.json(each.key());
         each.value().ifPresent(value -> KeyText.putValue(json, value));
         json.put("revision", each.revision().toString());
         each.expiresMillis().ifPresent(millis -> json.put("expiresMillis", millis));

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** {@code quorate search} and {@code quorate indexes}. A controller forwards their requests to a worker. */
 public final class SearchCommands {
-    private static final String DATABASE = "The database, as Redis clients number it. Default: 0.";
+    private static final String DATABASE = "The database, from 0 to 255. Default: 0.";
 
     private SearchCommands() {}
 

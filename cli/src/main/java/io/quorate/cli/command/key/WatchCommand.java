@@ -1,6 +1,8 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.QuorateClient;
@@ -59,12 +61,13 @@ public final class WatchCommand extends RemoteCommand {
 
     @Override
     protected void execute() throws CommandFailedException {
-        database.resolve(cluster);
-        WatchOptions options = new WatchOptions(database.storedKey(prefix), Optional.ofNullable(from), !withoutValues);
+
+        WatchOptions options = new WatchOptions(Bytes.utf8(prefix), Optional.ofNullable(from), !withoutValues);
         try (QuorateClient client = worker.client(cluster, _ -> {})) {
+            QuorateClient selected = database.select(client, prefix);
             ShutdownHook end = ShutdownHook.graceful(this::stopOnSignal);
-            try (Watch watch = client.watch(options)) {
-                print(watch);
+            try (Watch watch = selected.watch(options)) {
+                print(watch, client);
                 printPosition();
             } catch (WatchEndedException ended) {
                 throw failure(ended);
@@ -74,9 +77,12 @@ public final class WatchCommand extends RemoteCommand {
         }
     }
 
-    private void print(Watch watch) {
+    private void print(Watch watch, QuorateClient client) {
         ZoneId zone = ZoneId.systemDefault();
         for (WatchEvent event : watch) {
+            if (position == null) {
+                database.prefixHint(client, prefix).ifPresent(out::note);
+            }
             printing.lock();
             try {
                 if (out.isJson()) {

@@ -11,7 +11,6 @@ import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.Copies;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.cluster.DatabaseMarkers;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -30,16 +29,12 @@ public final class WriteCommands {
         @Mixin
         WriteFlags flags = new WriteFlags();
 
-        /** Marks a Redis database before its first key, as the write of a Redis client does. */
-        @Override
-        void run() throws CommandFailedException {
-            database.requireInside(key);
-            if (database.stored() > 0) {
-                try (QuorateClient client = client(_ -> {})) {
-                    new DatabaseMarkers(client, false).mark(database.stored());
-                }
+        Applied write(QuorateClient client, Command command) throws RequestFailedException {
+            try {
+                return KeyCalls.write(client, command, flags.options());
+            } catch (RequestFailedException failure) {
+                throw withHint(client, failure);
             }
-            super.run();
         }
 
         /** Prints the result, followed by the timeline if {@code --explain} was given. */
@@ -103,8 +98,7 @@ public final class WriteCommands {
         @Override
         void run(QuorateClient client) throws CommandFailedException {
             Lifetime lifetime = ttl == null ? Lifetime.FOREVER : WriteFlags.parseTtl(ttl);
-            Applied applied = KeyCalls.write(
-                    client, new Command.Put(keyBytes(), value(), flags.condition(), lifetime), flags.options());
+            Applied applied = write(client, new Command.Put(keyBytes(), value(), flags.condition(), lifetime));
             print("written, " + written(applied), json(key, applied), applied);
         }
 
@@ -143,8 +137,7 @@ public final class WriteCommands {
 
         @Override
         void run(QuorateClient client) throws RequestFailedException {
-            Applied applied =
-                    KeyCalls.write(client, new Command.Add(keyBytes(), amount, flags.condition()), flags.options());
+            Applied applied = write(client, new Command.Add(keyBytes(), amount, flags.condition()));
             String sum = applied.sum().isPresent() ? Long.toString(applied.sum().getAsLong()) : "";
             print(sum, json(key, applied), applied);
         }
@@ -162,7 +155,7 @@ public final class WriteCommands {
         @Override
         void run(QuorateClient client) throws RequestFailedException {
             Command expire = new Command.Retime(keyBytes(), WriteFlags.parseTtl(ttl), flags.condition());
-            Applied applied = KeyCalls.write(client, expire, flags.options());
+            Applied applied = write(client, expire);
             print("changed, " + written(applied), json(key, applied), applied);
         }
     }
@@ -174,12 +167,14 @@ public final class WriteCommands {
     public static final class Del extends WriteCommand {
         @Override
         void run(QuorateClient client) throws RequestFailedException {
-            Applied applied =
-                    KeyCalls.write(client, new Command.Delete(keyBytes(), flags.condition()), flags.options());
+            Applied applied = write(client, new Command.Delete(keyBytes(), flags.condition()));
             Map<String, Object> json = KeyText.json(Bytes.utf8(key));
             json.put("existed", applied.existed());
             json.put("revision", applied.revision().toString());
             print(applied.existed() ? "deleted" : "the key did not exist", json, applied);
+            if (!applied.existed()) {
+                database.keyHint(client, keyBytes()).ifPresent(out::note);
+            }
         }
     }
 }

@@ -50,7 +50,7 @@ final class RouteOptions {
             paramLabel = "FROM:TO",
             split = ",",
             description =
-                    "Migrates only these databases. TO is 0 for the sharded keyspace, and N for {redis:N}; with the Redis profile, it is the clients' number. Default: clients find every database under its old number.")
+                    "Migrates only the database FROM of Redis, as database TO of Quorate; may be repeated. Default: all, under their own numbers.")
     private List<String> databases = new ArrayList<>();
 
     @Mixin

@@ -1,8 +1,11 @@
 package io.quorate.cli.command.transfer;
 
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.FileFailure;
@@ -40,7 +43,7 @@ import picocli.CommandLine.Option;
         description = {
             "Exports keys with their values, content types and expiry times to a JSON Lines file, or to"
                     + " a directory with one JSON file per key. With --format rdb, writes a file that Valkey and Redis load.",
-            "It is a snapshot of each partition, and so of each Redis database from 1 on, while writes continue.",
+            "It is a snapshot of each partition, and so of each database other than the sharded one, while writes continue.",
             "The output is written to FILE.part or DIR.part, and renamed when it is complete."
         })
 public final class ExportCommand extends RemoteCommand {
@@ -50,7 +53,7 @@ public final class ExportCommand extends RemoteCommand {
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
-            description = "Exports only keys with this prefix. Default: all keys.")
+            description = "Exports only the keys with this prefix, in the database of --db or else in the sharded one.")
     private String prefix = "";
 
     @Option(names = "--resume", description = "Resumes an interrupted export, or starts a new one if there is none.")
@@ -65,10 +68,10 @@ public final class ExportCommand extends RemoteCommand {
 
     @Option(
             names = "--db",
-            paramLabel = "FROM:TO",
+            paramLabel = "N|FROM:TO",
             split = ",",
-            description = "Exports only the Redis database FROM, as database TO of an RDB file; may be repeated."
-                    + " Default: all, under the numbers that Redis clients see.")
+            description = "Exports only the database N. For an RDB file, it may be repeated, and FROM:TO writes FROM as"
+                    + " database TO. Default: all databases, unless there is a prefix.")
     private List<String> databases = new ArrayList<>();
 
     @Option(
@@ -82,14 +85,26 @@ public final class ExportCommand extends RemoteCommand {
     protected void execute() throws CommandFailedException {
         location.validate();
         Optional<RdbFormat> rdb = rdbFormat();
+        DatabaseMapping mapping = DatabaseMapping.parse(Optional.empty(), databases);
+        if (databases.size() > 1 && !prefix.isEmpty()) {
+            throw CommandFailedException.usage("--prefix applies to one database, so it allows only one --db.");
+        }
+        Optional<Integer> only = Optional.of(mapping.firstSource()).filter(_ -> databases.size() == 1);
+        if (!Numbering.isValid(only.orElse(0))) {
+            throw CommandFailedException.usage("--db must name a database from 0 to 255.");
+        }
         String resumeHint = location.isStandardStream() ? "" : " Continue with --resume.";
         AtomicLong keys = new AtomicLong();
         Warnings warnings = new Warnings(out::note);
         try (ProgressMeter meter = new ProgressMeter(out, resumeHint);
                 Cluster source = BulkClient.cluster(cluster, out::note);
-                ExportTarget target = target(rdb, source, warnings)) {
-            new Exporter(source.keys(), source::redis, prefix, target, meter.andThen(keys::set), warnings)
+                ExportTarget target = target(rdb, mapping, source, warnings)) {
+            KeyPrefix scope = DatabaseOption.scope(only, prefix, source.keys().numbering());
+            new Exporter(source.keys(), source::redis, scope, target, meter.andThen(keys::set), warnings)
                     .run(source.identity().id(), resume);
+            if (keys.get() == 0 && databases.isEmpty() && !prefix.isEmpty()) {
+                DatabaseOption.hint(source.keys().client(), prefix).ifPresent(out::note);
+            }
         } catch (RequestFailedException | IOException e) {
             String reason = e instanceof IOException unwritable
                     ? location.displayName() + " cannot be written: " + FileFailure.reason(unwritable)
@@ -98,13 +113,17 @@ public final class ExportCommand extends RemoteCommand {
                     e instanceof RequestFailedException failure ? failure.exitCode() : ExitCode.FAILED,
                     keys + " keys were exported before this error: " + Sentence.terminated(reason) + resumeHint);
         }
+        report(keys.get(), warnings);
+    }
+
+    private void report(long keys, Warnings warnings) throws CommandFailedException {
         if (location.isStandardStream()) {
-            out.note(keys.get() + " keys written");
+            out.note(keys + " keys written");
         } else {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put(location.isDirectory() ? "folder" : "file", location.displayName());
-            json.put("keys", keys.get());
-            out.print(keys.get() + " keys written to " + location.displayName(), json);
+            json.put("keys", keys);
+            out.print(keys + " keys written to " + location.displayName(), json);
         }
         if (warnings.hasLoss() && !acceptsLoss) {
             throw CommandFailedException.usage(
@@ -121,8 +140,9 @@ public final class ExportCommand extends RemoteCommand {
             case "rdb-redis" -> Optional.of(RdbFormat.REDIS_7_4);
             default -> throw CommandFailedException.usage("--format must be json, rdb or rdb-redis.");
         };
-        if (rdb.isEmpty() && !databases.isEmpty()) {
-            throw CommandFailedException.usage("--db requires --format rdb. For JSON, use --prefix '{redis:1}'.");
+        if (rdb.isEmpty() && String.join(":", databases).contains(":")) {
+            throw CommandFailedException.usage(
+                    "FROM:TO and a repeated --db require --format rdb. For JSON, use --db N.");
         }
         if (rdb.isPresent() && (location.isDirectory() || location.isStandardStream())) {
             throw CommandFailedException.usage("An RDB export requires a FILE, not a directory or standard output.");
@@ -133,14 +153,16 @@ public final class ExportCommand extends RemoteCommand {
         return rdb;
     }
 
-    private ExportTarget target(Optional<RdbFormat> rdb, Cluster source, Warnings warnings)
+    private ExportTarget target(Optional<RdbFormat> rdb, DatabaseMapping mapping, Cluster source, Warnings warnings)
             throws IOException, CommandFailedException {
         if (rdb.isPresent()) {
-            DatabaseMapping mapping = source.resolve(DatabaseMapping.parse(Optional.empty(), databases), true);
+
             return new RdbTarget(location.path(), rdb.get(), mapping, source.keys(), warnings);
         } else if (location.isStandardStream()) {
             return new StreamTarget(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
         }
-        return location.isDirectory() ? new DirectoryTarget(location.path()) : new JsonLinesTarget(location.path());
+        return location.isDirectory()
+                ? new DirectoryTarget(location.path(), source.keys().numbering())
+                : new JsonLinesTarget(location.path());
     }
 }

@@ -10,7 +10,6 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.text.Sentence;
-import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.format.TextFormats;
 import io.quorate.transfer.importer.FileFormats;
@@ -19,6 +18,7 @@ import io.quorate.transfer.importer.ImportInput;
 import io.quorate.transfer.importer.ImportOptions;
 import io.quorate.transfer.importer.Importer;
 import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.rdb.AppendOnlyFiles;
 import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
@@ -55,15 +55,17 @@ public final class ImportCommand extends RemoteCommand {
     @Mixin
     private TransferLocation location = new TransferLocation();
 
-    @Option(names = "--prefix-with", paramLabel = "TEXT", description = "Prepends this text to every key.")
+    @Option(names = "--prefix-with", paramLabel = "TEXT", description = "Prepends this text to the name of every key.")
     private String keyPrefix = "";
 
     @Option(
             names = "--db",
-            paramLabel = "FROM:TO",
+            paramLabel = "N|FROM:TO",
             split = ",",
-            description = "Imports only the Redis database FROM, into database TO; may be repeated. Job queues and most"
-                    + " scripts require a database from 1 to 255, as with --db 0:1.")
+            description =
+                    "Imports only the database FROM, into database TO; may be repeated. N stands for N:N, and also receives"
+                            + " the keys for which the input names no database. Default: every key keeps the number of its"
+                            + " database, and a key without one goes to the sharded database.")
     private List<String> databases = new ArrayList<>();
 
     @Option(
@@ -127,7 +129,7 @@ public final class ImportCommand extends RemoteCommand {
     protected void execute() throws CommandFailedException {
         validate();
         try (Cluster target = BulkClient.cluster(cluster, out::note)) {
-            run(input(target), target);
+            run(input(), target);
         }
     }
 
@@ -195,6 +197,7 @@ public final class ImportCommand extends RemoteCommand {
     }
 
     private void printNotes(Importer.Result result) {
+        result.destination(dryRun).ifPresent(out::note);
         if (result.libraries() > 0) {
             out.note("Function libraries: " + result.libraries() + ".");
         }
@@ -203,9 +206,11 @@ public final class ImportCommand extends RemoteCommand {
                     + (ignored.size() < MAX_IGNORED ? "'." : "', and possibly more."));
         }
         if (dryRun && !out.isJson()) {
-            result.sample()
-                    .forEach(each -> out.note(KeyText.printable(each.key(), KeyText.MAX_VALUE_CHARS) + " = "
-                            + KeyText.printable(each.record().value().bytes(), KeyText.MAX_VALUE_CHARS)));
+            for (Item.Key each : result.sample()) {
+                out.note((result.databases().size() > 1 ? "database " + each.database() + ": " : "")
+                        + KeyText.printable(each.whole().key(), KeyText.MAX_VALUE_CHARS) + " = "
+                        + KeyText.printable(each.whole().record().value().bytes(), KeyText.MAX_VALUE_CHARS));
+            }
         }
     }
 
@@ -216,31 +221,27 @@ public final class ImportCommand extends RemoteCommand {
         return ignoresExtra;
     }
 
-    private ImportInput input(Cluster target) throws CommandFailedException {
+    private ImportInput input() throws CommandFailedException {
         Optional<RedisAddress> redis = location.redis();
         if (tls.needsTls() && redis.filter(RedisAddress::tls).isEmpty()) {
             throw CommandFailedException.usage("--redis-ca and --redis-cert require a rediss:// address.");
         }
         boolean hasKeyFiles = location.isDirectory() && !AppendOnlyFiles.hasManifest(location.path());
-        if (!databases.isEmpty() && (hasKeyFiles || !keyPrefix.isEmpty())) {
-            throw CommandFailedException.usage(
-                    "--db requires a redis:// address or an RDB file, and cannot be combined with"
-                            + " --prefix-with. A prefix that starts with {redis:1} also imports into database 1.");
-        }
-        Optional<Integer> selected = redis.flatMap(RedisAddress::database);
-        boolean isConverted = databases.isEmpty() && (asJson || !keyPrefix.isEmpty());
-        DatabaseMapping given =
-                isConverted ? DatabaseMapping.of(selected, true) : DatabaseMapping.parse(selected, databases);
-        AdminClient.Call<DatabaseMapping> mapping = () -> dryRun || isConverted ? given : target.resolve(given, false);
+        DatabaseMapping mapping = DatabaseMapping.parse(redis.flatMap(RedisAddress::database), databases);
+        boolean isConverted = asJson || !keyPrefix.isEmpty();
         if (redis.isPresent()) {
-            return ImportInput.server(tls.sockets(redis.get()), asJson, mapping);
+            return ImportInput.server(tls.sockets(redis.get()), asJson, mapping, isConverted);
         }
-        TextFormats text = new TextFormats(quotes, this::ignores);
         FileFormats formats = new FileFormats(
-                text, mapping, !databases.isEmpty(), baseOnly ? LaterWrites.IGNORED : LaterWrites.UNKNOWN);
+                new TextFormats(quotes, this::ignores),
+                mapping,
+                isConverted,
+                baseOnly ? LaterWrites.IGNORED : LaterWrites.UNKNOWN);
         if (location.isStandardStream()) {
             return ImportInput.stream(System.in, formats);
         }
-        return hasKeyFiles ? ImportInput.directory(location.path(), text) : ImportInput.file(location.path(), formats);
+        return hasKeyFiles
+                ? ImportInput.directory(location.path(), formats)
+                : ImportInput.file(location.path(), formats);
     }
 }

@@ -1,25 +1,30 @@
 package io.quorate.cli.command.transfer;
 
-import io.quorate.api.Bytes;
 import io.quorate.cli.command.ControllerOption;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.client.ListOptions;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.net.HostPort;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.cluster.DatabaseMarkers;
 import io.quorate.transfer.mirror.ClusterSite;
 import io.quorate.transfer.mirror.Mirror;
 import io.quorate.transfer.mirror.MirrorMetrics;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -55,8 +60,15 @@ public final class MirrorCommand extends RemoteCommand {
             description = "Like --credentials, for the target cluster.")
     private @Nullable Path toCredentials;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Mirrors only keys with this prefix.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description =
+                    "Mirrors only the keys with this prefix. Default: all keys of --db, or without it of all databases.")
     private String prefix = "";
+
+    @Mixin
+    private DatabaseOption database = new DatabaseOption();
 
     @Option(
             names = "--both-ways",
@@ -82,13 +94,22 @@ public final class MirrorCommand extends RemoteCommand {
 
     @Override
     protected void execute() throws CommandFailedException {
-        DatabaseMarkers.requireNamedDatabases(prefix);
+        Optional<Integer> number = database.number();
         ClusterSite source = site(cluster);
-        ClusterSite target = targetSite();
+        KeyPrefix scope =
+                DatabaseOption.scope(number, prefix, source.cluster().keys().numbering());
+        ClusterSite target = targetSite(scope);
         if (source.id().equals(target.id())) {
             throw CommandFailedException.usage("--to refers to the source cluster. Specify a different cluster.");
         }
-        Mirror mirror = new Mirror(source, target, prefix, bothWays, state, out::note);
+        noteNumbers(
+                scope,
+                source.cluster().keys().numbering(),
+                target.cluster().keys().numbering());
+        if (!prefix.isEmpty()) {
+            database.prefixHint(source.cluster().keys().client(), prefix).ifPresent(out::note);
+        }
+        Mirror mirror = new Mirror(source, target, scope, bothWays, state, out::note);
         if (metrics != null) {
             MirrorMetrics.serve(
                     HostPort.parse(metrics)
@@ -114,11 +135,20 @@ public final class MirrorCommand extends RemoteCommand {
         }
     }
 
+    private void noteNumbers(KeyPrefix scope, Numbering source, Numbering target) {
+        for (Database each : scope.spansDatabases() ? Database.ALL : List.of(scope.database())) {
+            if (source.number(each) != target.number(each)) {
+                out.note("Database " + source.number(each) + " is mirrored to database " + target.number(each)
+                        + ", because the sharded databases of the two clusters have different numbers.");
+            }
+        }
+    }
+
     /** Connects to the target cluster. Errors are reworded to mention the {@code --to} options. */
-    private ClusterSite targetSite() throws CommandFailedException {
+    private ClusterSite targetSite(KeyPrefix scope) throws CommandFailedException {
         try {
             ClusterSite site = site(ControllerOption.of(to, toCa, toCredentials));
-            site.cluster().keys().list(ListOptions.of(Bytes.utf8(prefix)).pageSize(1));
+            site.cluster().keys().list(scope, ListOptions.of(scope.name()).pageSize(1));
             return site;
         } catch (CommandFailedException failure) {
             throw new CommandFailedException(

@@ -11,6 +11,7 @@ import io.quorate.platform.failure.CommandFailedException;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,7 +33,8 @@ class BatchInputTest {
         for (Bytes file :
                 List.of(Bytes.utf8(content), Bytes.wrap(("\uFEFF" + content).getBytes(StandardCharsets.UTF_16LE)))) {
             try (BatchInput input = new BatchInput(() -> new ByteArrayInputStream(file.toArray()), false, "")) {
-                assertThat(input.next()).hasValue(new BatchInput.Request(List.of(item), false));
+                assertThat(input.next())
+                        .hasValue(new BatchInput.Request(List.of(new BatchInput.Entry(Optional.empty(), item)), false));
                 assertThat(input.next()).isEmpty();
             }
         }

@@ -5,6 +5,7 @@ import io.quorate.api.Limits;
 import io.quorate.core.backup.Restore;
 import io.quorate.core.backup.RestorePoint;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.BackupMessage.RestoreProgress;
@@ -142,7 +143,7 @@ final class RestoreRunner {
 
     /** Validates all records in a dry run, while the restore can still be rejected. */
     private Stage checkRecords(Stage current, Catalog catalog, RestorePoint restorePoint, List<Integer> partitions) {
-        try (Replay replay = new Replay(catalog, restorePoint, partitions, Bytes.EMPTY, disk.internal("."))) {
+        try (Replay replay = new Replay(catalog, restorePoint, partitions, KeyPrefix.ALL, disk.internal("."))) {
             partitions.forEach(
                     partition -> replay.snapshot(partition).forEachRemaining(RestoreRunner::checkFitsJsonStore));
         }
@@ -172,7 +173,7 @@ final class RestoreRunner {
         List<Integer> remaining = partitions.stream()
                 .filter(partition -> !current.done.contains(partition))
                 .toList();
-        try (Replay replay = new Replay(catalog, restorePoint, remaining, Bytes.EMPTY, disk.internal("."))) {
+        try (Replay replay = new Replay(catalog, restorePoint, remaining, KeyPrefix.ALL, disk.internal("."))) {
             for (int partition : remaining) {
                 install(current, partition, replay);
                 current.done.add(partition);

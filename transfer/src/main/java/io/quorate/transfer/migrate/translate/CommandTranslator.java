@@ -4,6 +4,7 @@ import static io.quorate.transfer.migrate.translate.CommandEffect.indexOf;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
@@ -29,7 +30,7 @@ public final class CommandTranslator {
 
     /** Returns the target of a source's database; empty if it is left out. */
     public interface Mapping {
-        Optional<Integer> targetOf(int database) throws CommandFailedException;
+        Optional<Database> targetOf(int database) throws CommandFailedException;
     }
 
     private final Mapping mapping;
@@ -48,7 +49,7 @@ public final class CommandTranslator {
         if (CommandEffect.NONE.contains(name)) {
             return List.of();
         }
-        Optional<Integer> database = mapping.targetOf(selected);
+        Optional<Database> database = mapping.targetOf(selected);
         if (SLOT_MOVES.contains(name)) {
             throw new ResyncException("slots have moved between shards");
         }
@@ -78,7 +79,7 @@ public final class CommandTranslator {
         return plain.isEmpty() ? List.of() : onKeys(database.orElseThrow(), plain.get());
     }
 
-    private List<Operation> onKeys(int database, Arguments command) throws CommandFailedException {
+    private List<Operation> onKeys(Database database, Arguments command) throws CommandFailedException {
         String name = command.keyword(0);
         CommandSpec<?> spec = LeaderCommands.find(command)
                 .filter(found -> found.hasKeys() && found.acceptsArity(command.count()))
@@ -107,9 +108,9 @@ public final class CommandTranslator {
                 || (spec.family() == CommandFamily.JSON && !assignsDocument(name, command))
                 || mayHaveTrimmedMore(name, command)
                 || command.count() > Operation.MAX_ARGUMENTS
-                || (database == 0
+                || (database.isSharded()
                         && keys.stream()
-                                        .map(key -> partitioning.of(key.name()))
+                                        .map(key -> partitioning.of(key.stored()))
                                         .distinct()
                                         .count()
                                 > 1)) {
@@ -222,12 +223,12 @@ public final class CommandTranslator {
         return at >= 0 && at < indexOf(command, "FIELDS", 2);
     }
 
-    private Optional<Integer> targetOf(Bytes database) throws CommandFailedException {
+    private Optional<Database> targetOf(Bytes database) throws CommandFailedException {
         return mapping.targetOf(Integer.parseInt(database.toString()));
     }
 
-    private static Stream<Operation> invalidate(Optional<Integer> database, Bytes key) {
-        return database.stream().map(number -> Operation.of(Mode.INVALIDATE, new DatabaseKey(number, key)));
+    private static Stream<Operation> invalidate(Optional<Database> database, Bytes key) {
+        return database.stream().map(target -> Operation.of(Mode.INVALIDATE, new DatabaseKey(target, key)));
     }
 
     public static CommandFailedException cannotApply(String what, String reason) {

@@ -1,24 +1,24 @@
 package io.quorate.transfer.migrate.translate;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.redis.CommandException;
-import io.quorate.core.redis.Databases;
-import io.quorate.core.redis.ReservedKeys;
+import io.quorate.api.Limits;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.platform.text.Printable;
 import java.util.Optional;
 
-/** A client's key, and the stored number of its database in the target. */
-public record DatabaseKey(int database, Bytes name) {
-    /** Returns why the target cannot store the key, if it cannot. */
+/** A client's key in Quorate. */
+public record DatabaseKey(Database database, Bytes name) {
+    /** Returns why Quorate cannot store the key, if it cannot. */
     public Optional<String> obstacle() {
-        try {
-            Databases.checkKey(name, database);
-        } catch (CommandException invalid) {
-            return Optional.of(invalid.reply().text().substring("ERR ".length()));
+        if (name.length() > Limits.MAX_KEY_BYTES) {
+            return Optional.of("the key is longer than " + Limits.MAX_KEY_BYTES + " bytes");
         }
-        return ReservedKeys.matches(Databases.stored(database, name)) || (database == 0 && Databases.of(name) > 0)
-                ? Optional.of("its name is reserved")
-                : Optional.empty();
+        return Optional.of("its name is reserved").filter(_ -> database.isForeign(name) || !Key.isKey(stored()));
+    }
+
+    public Bytes stored() {
+        return database.stored(name);
     }
 
     @Override

@@ -67,7 +67,8 @@ public final class KeyHistory {
     }
 
     private static long hash(Fact fact, DatabaseKey key) {
-        return key.name().hash(Bytes.utf8(fact.seed + " " + key.database()).hash(0));
+        return key.name()
+                .hash(Bytes.utf8(fact.seed + " " + key.database().code()).hash(0));
     }
 
     private static int bit(long hash, int probe) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Partitioning;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Arguments;
 import io.quorate.transfer.redis.Resp;
 import java.util.List;
@@ -17,7 +18,9 @@ class CommandTranslatorTest {
     private static final int OMITTED = 9;
 
     private final CommandTranslator translator = new CommandTranslator(
-            database -> Optional.of(database).filter(each -> each != OMITTED), new Partitioning(64), new KeyHistory());
+            database -> Optional.of(database).filter(each -> each != OMITTED).map(Numbering.DEFAULT::database),
+            new Partitioning(64),
+            new KeyHistory());
 
     /** An operation is shown as its mode, keys, required keys, required fields and command. */
     @ParameterizedTest
