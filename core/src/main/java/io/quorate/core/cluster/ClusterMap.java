@@ -3,7 +3,6 @@ package io.quorate.core.cluster;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -95,17 +94,6 @@ public record ClusterMap(
     /** Returns the partition's route, or empty if it has no configuration yet. */
     public Optional<PartitionRoute> route(int partition) {
         return Optional.ofNullable(RouteTable.of(routes).at(partition));
-    }
-
-    /** Returns the different values of REDIS_DATABASE that the workers with a Redis port use, in ascending order. */
-    public List<Integer> redisDatabases() {
-        return workers.values().stream()
-                .map(WorkerAddress::redis)
-                .filter(redis -> redis.standalone().isPresent())
-                .map(RedisEndpoints::database)
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     /** Returns the number of worker processes. */

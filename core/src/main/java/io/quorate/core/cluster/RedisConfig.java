@@ -32,23 +32,6 @@ public record RedisConfig(
         return new Numbering(database);
     }
 
-    /** Turns a client's database number into the stored one, or the reverse. */
-    public static int swapped(int number, int redisDatabase) {
-        return number == 0 || number == redisDatabase ? redisDatabase - number : number;
-    }
-
-    public int shown(Database stored) {
-        return shown(stored.code());
-    }
-
-    public SizeLimit limitOf(int code) {
-        return limitOf(new Database(code));
-    }
-
-    public int shown(int number) {
-        return profile ? swapped(number, database) : number;
-    }
-
     /** The profile keeps the number of the sharded database, unless that is 0. */
     public RedisConfig withProfile(boolean isOn) {
         if (isOn == profile) {

@@ -21,10 +21,6 @@ public record SizeLimit(Database database, long maxBytes, Policy policy) {
     /** A limit that is advised leaves this percentage of the data as room for the next writes. */
     private static final int ADVISED_ROOM = 5;
 
-    public SizeLimit(int code, long maxBytes, Policy policy) {
-        this(new Database(code), maxBytes, policy);
-    }
-
     /** Returns the nearest limit that a database can have, or 0 for 0. */
     public static long supported(long maxBytes) {
         return maxBytes == 0 ? 0 : Math.clamp(maxBytes, MIN_BYTES, MAX_BYTES);
