@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Creates the role and the user of {@code docs/redis.md} under {@code quorate up --secure}, and uses its URL. */
+/** Creates the role and the user of {@code docs/security.md} under {@code quorate up --secure}, and uses its URL. */
 @Tag("extended")
 class ExampleRoleIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -48,8 +48,8 @@ class ExampleRoleIT {
                 .atMost(TIMEOUT)
                 .until(() -> Files.readString(OUTPUT).contains("CA certificate"));
         Path password = Files.writeString(DIRECTORY.resolve("password"), PASSWORD);
-        succeed(inManual("quorate (role set [^`\n]*)").replace("'", ""));
-        succeed(inManual("quorate (user set [^#\n]*)"), "--password-file=" + password);
+        succeed(inManual("quorate (role set jobs [^`\n]*)").replace("'", ""));
+        succeed(inManual("quorate (user set app [^#\n]*)"), "--password-file=" + password);
     }
 
     @AfterAll
@@ -59,7 +59,7 @@ class ExampleRoleIT {
 
     private static String inManual(String pattern) throws IOException {
         return Pattern.compile(pattern)
-                .matcher(Files.readString(Path.of("../docs/redis.md")))
+                .matcher(Files.readString(Path.of("../docs/security.md")))
                 .results()
                 .findFirst()
                 .orElseThrow()
@@ -77,7 +77,7 @@ class ExampleRoleIT {
     private static String url(int worker) throws IOException {
         return inManual("`(rediss://app:[^`]*)`")
                 .replace("PASSWORD", PASSWORD)
-                .replace(":7001", ":" + (PORT - 1_000 + worker))
+                .replace(":6379", ":" + (PORT - 1_000 + worker))
                 .replace("/path/to", DIRECTORY.toString());
     }
 

@@ -206,7 +206,7 @@ final class Habits {
                 !text("save").isEmpty()
                         || text("appendonly").equals("yes")
                         || calls("save") + calls("bgsave") + calls("bgrewriteaof") + calls("sync") > 0,
-                "The source writes RDB or append-only files, but Quorate writes an RDB file only on a node of 'serve' or 'redis-server', and no append-only file. See docs/redis-snapshots.md for the jobs that copy them, or use 'quorate backup'.");
+                "The source writes RDB or append-only files, but Quorate writes an RDB file only on a node of 'serve' or 'redis-server', and no append-only file. See docs/backup.md#rdb-snapshots for the jobs that copy them, or use 'quorate backup'.");
         warn(
                 source.facts().entrySet().stream()
                         .anyMatch(field -> field.getKey().matches("slave\\d+")
