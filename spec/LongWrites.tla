@@ -5,7 +5,7 @@
 (* includes the committed entries, so here the log is a single sequence,   *)
 (* of the states after its entries. Every write increments all keys, and   *)
 (* each key stands for one part. The pages of a new collection are logged  *)
-(* before the parts, and have an owner from the decision on (ADR 71).      *)
+(* before the parts, and have an owner from the decision on (ADR 53).      *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 

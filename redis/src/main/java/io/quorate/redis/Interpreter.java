@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * command, which then stops the budget only if the script fails with it.
  *
  * <p>SELECT lasts until the end of the transaction or script. It takes the code of a database here: the gateway translates the numbers in a
- * transaction, and the {@link ScriptHost} those of a script (ADR 131).
+ * transaction, and the {@link ScriptHost} those of a script (ADR 40).
  */
 public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Values of the size that the heap allows (ADR 108). */
+/** Values of the size that the heap allows (ADR 54). */
 class LargestValuesTest {
     private static final int BYTES = 8 << 20;
     private static final Bytes ABOVE_64_MIB = Bytes.wrap(new byte[Limits.MAX_LARGE_VALUE_BYTES + (2 << 20)]);

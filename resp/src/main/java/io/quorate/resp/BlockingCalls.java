@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blocking command of one connection, and the identical pops that follow it in a pipeline (ADR 122).
+ * A blocking command of one connection, and the identical pops that follow it in a pipeline (ADR 43).
  *
  * <p>Several pops are first sent together without waiting, so that they share a commit. Since they are identical, the
  * elements that they find go to the first of them. The others then block, one at a time. Confined to the event loop.

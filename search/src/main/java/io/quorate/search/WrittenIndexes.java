@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** The indexes of a view as a transaction or script sees them after its own writes, also to their definitions (ADR 132). */
+/** The indexes of a view as a transaction or script sees them after its own writes, also to their definitions (ADR 125). */
 final class WrittenIndexes {
     /** The heap memory of a key in a set and in a reply, without its bytes. */
     private static final int KEY_BYTES = 128;

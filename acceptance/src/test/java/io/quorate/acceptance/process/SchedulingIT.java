@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The priorities, scheduling classes and time slices of a server's threads (ADR 73, 91). */
+/** The priorities, scheduling classes and time slices of a server's threads (ADR 73). */
 class SchedulingIT {
 
     // The numbers of the fields in proc_pid_stat(5), and the values of the second.

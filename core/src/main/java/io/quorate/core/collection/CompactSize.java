@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * What a record counts toward a size limit, from feature level 8 (ADR 128). It is at most what the most compact encoding of Redis
+ * What a record counts toward a size limit, from feature level 8 (ADR 84). It is at most what the most compact encoding of Redis
  * takes for the same data, so that a {@code maxmemory} holds at least as much here as there. Integers therefore count as binary
  * numbers, and indexes and the field names of streams count as nothing.
  *

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Raises the metadata of an old cluster to {@link FeatureLevel#OLDEST_PEER} (ADR 137). Until then the controller
+ * Raises the metadata of an old cluster to {@link FeatureLevel#OLDEST_PEER} (ADR 51). Until then the controller
  * accepts no worker and commits nothing else, so no other code meets a lower level, and the old release can still start.
  *
  * <p>The level rises once a worker has asked to be accepted, and no node runs a release that is too old. A silent node

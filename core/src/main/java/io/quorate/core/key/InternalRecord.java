@@ -38,7 +38,7 @@ public enum InternalRecord {
     public static final Value MARKER_VALUE =
             Value.raw(Bytes.utf8("Redis database"), "application/vnd.quorate.redis-database");
 
-    /** The field of a migration's positions in which the leader counts the keys that it evicts (ADR 103). */
+    /** The field of a migration's positions in which the leader counts the keys that it evicts (ADR 67). */
     public static final Bytes EVICTIONS = Bytes.utf8("evictions");
 
     /** How long an upload waits for its next part. */

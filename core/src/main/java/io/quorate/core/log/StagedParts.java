@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The progress of a write that is too large for one entry (ADR 53, 71), stored under {@link SystemKeys#STAGED} until it
+ * The progress of a write that is too large for one entry (ADR 53), stored under {@link SystemKeys#STAGED} until it
  * is finished or discarded. Version 2 is used only if there are fresh IDs.
  * <pre>
  * progress = version:u8 isDecided:u8 first:u32 end:u32 (length:u8 freshId)...

@@ -7,7 +7,7 @@ import io.quorate.core.key.Database;
  *
  * @param keys the keys that a listing shows, and expired keys that have not been removed
  * @param expiring those of the keys that have a TTL
- * @param bytes the compact size of all records and pages (ADR 128); below feature level 8, their uncompressed size with their
+ * @param bytes the compact size of all records and pages (ADR 84); below feature level 8, their uncompressed size with their
  *     keys. Changes to pages count once they are flushed
  * @param isMarked whether it has a marker, which only release 0.6.0 asks
  */

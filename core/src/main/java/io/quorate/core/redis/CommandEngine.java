@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commands of Redis as the core sees them: what a command declares, and how to run it. The module {@code redis}
- * implements them (ADR 109). An engine is deterministic and immutable, so long requests share it with the event loop.
+ * implements them (ADR 134). An engine is deterministic and immutable, so long requests share it with the event loop.
  */
 public interface CommandEngine {
 

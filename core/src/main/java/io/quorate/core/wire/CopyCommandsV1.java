@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>{@code ON} takes effect when no key of the partition is locked. {@code NOWAIT} takes effect at once, and replies with
- * those of the keys whose databases an earlier write may still change (ADR 103). Further keys must be in the
+ * those of the keys whose databases an earlier write may still change (ADR 87). Further keys must be in the
  * same partition.
  */
 public final class CopyCommandsV1 {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Snapshots during which more is written than all memory for transfers holds (ADR 95). */
+/** Snapshots during which more is written than all memory for transfers holds (ADR 59). */
 class SnapshotMemoryTest {
     private static final int WRITES = 10;
     private final ScenarioCluster cluster = new ScenarioCluster();

@@ -9,7 +9,7 @@ import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
 
 /**
- * Enlarges a G1 heap whose live data has nearly reached the occupancy at which marking starts (ADR 80). G1 would otherwise
+ * Enlarges a G1 heap whose live data has nearly reached the occupancy at which marking starts (ADR 56). G1 would otherwise
  * mark again and again. It resizes the heap during each marking, but counts garbage as used, so a {@code MinHeapFreeRatio}
  * that is always high enough would make the heap grow without end. Confined to the JVM's notification thread.
  */

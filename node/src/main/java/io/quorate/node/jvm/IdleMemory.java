@@ -11,7 +11,7 @@ import javax.management.ObjectName;
 import org.slf4j.LoggerFactory;
 
 /**
- * Returns to the operating system what the startup or a burst of work has left unused, once the process is idle or calm again (ADR 119, 123).
+ * Returns to the operating system what the startup or a burst of work has left unused, once the process is idle or calm again (ADR 56).
  * The collector and the C library would keep it. Confined to its own thread.
  */
 public final class IdleMemory {

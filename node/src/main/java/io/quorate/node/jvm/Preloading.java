@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
-/** Initializes on another thread the libraries that a starting node would otherwise wait for one by one (ADR 119). */
+/** Initializes on another thread the libraries that a starting node would otherwise wait for one by one (ADR 94). */
 public final class Preloading {
     private Preloading() {}
 

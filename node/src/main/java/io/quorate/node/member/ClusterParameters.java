@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies MAXMEMORY, MAXMEMORY_POLICY and NOTIFY_KEYSPACE_EVENTS, which hold for the whole cluster (ADR 115).
+ * Applies MAXMEMORY, MAXMEMORY_POLICY and NOTIFY_KEYSPACE_EVENTS, which hold for the whole cluster (ADR 83).
  *
  * <p>The latest change wins, whether it is a CONFIG SET or an edit of a node's settings. To recognize an edit, the node keeps
  * the settings of its last start in its {@link NodeState}. A node that joins has made no edit yet.

@@ -23,7 +23,7 @@ public final class PeerLimits {
     /** Below this many queued bytes a connected peer counts as writable. */
     public static final long WRITABLE_BELOW_BYTES = 4L << 20;
 
-    /** A connection with a backlog is replaced if it delivers less than this for as long as the read timeout (ADR 99). */
+    /** A connection with a backlog is replaced if it delivers less than this for as long as the read timeout (ADR 75). */
     public static final int MIN_KILOBYTES_PER_SECOND = 32;
 
     /** The undelivered bytes of an in-process connection above which the sender gets backpressure. */

@@ -7,7 +7,7 @@ import io.vertx.core.internal.VertxInternal;
 
 /**
  * The event loop for controllers and for the HTTP heartbeats of workers. Their code runs too seldom to be optimized, and
- * would hold up a worker's requests for milliseconds (ADR 79). It is the loop that accepts connections, which is
+ * would hold up a worker's requests for milliseconds (ADR 14). It is the loop that accepts connections, which is
  * otherwise idle.
  */
 public final class ControlLoop {

@@ -41,7 +41,7 @@ public final class ClientMemory {
     private static final long RESERVE_POLL_MILLIS = 50;
 
     /**
-     * Memory beside the limit for one large value. One connection of the process has it at a time (ADR 108).
+     * Memory beside the limit for one large value. One connection of the process has it at a time (ADR 50).
      *
      * @param requestBytes the size of the largest command. A reply, or a body in Base64, may be half as large again.
      */

@@ -9,7 +9,7 @@ public final class HeapLimits {
 
     /**
      * The size of the largest value that this process can also replace, export and import. Each of those takes up to four
-     * copies of it, and some pages (ADR 108).
+     * copies of it, and some pages (ADR 54).
      */
     public static final long AFFORDABLE_VALUE_BYTES =
             Math.min((LONG_REQUEST_BYTES - (16 << 20)) / 4, Limits.MAX_STRING_BYTES);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces TCP between the parts of a node that must have no TCP port (ADR 129). Each HTTP port becomes a Unix domain
+ * Replaces TCP between the parts of a node that must have no TCP port (ADR 114). Each HTTP port becomes a Unix domain
  * socket in a private directory, and peers connect only in memory. The parts keep their addresses, so a later start may use
  * TCP. Thread-safe.
  */

@@ -3,7 +3,7 @@ package io.quorate.platform.threads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 
-/** Threads for work that takes a core for seconds. Those that serve requests interrupt them (ADR 73, 91). */
+/** Threads for work that takes a core for seconds. Those that serve requests interrupt them (ADR 73). */
 public final class BackgroundThreads {
 
     /** A third of the usual share of a busy core. With less, a garbage collection could wait long for such a thread. */

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * (ADR 78). It resembles PostgreSQL's {@code commit_delay}. Confined to the event loop.
  *
  * <p>A client that sends one command after another would lose throughput, so its write never waits, and ends the wait of
- * the others. Nothing waits while writes are so fast that the delay would be most of their latency (ADR 100).
+ * the others. Nothing waits while writes are so fast that the delay would be most of their latency (ADR 78).
  */
 public final class CommitDelay {
     /** A connection is lightly used if it was idle for this long before its write. */

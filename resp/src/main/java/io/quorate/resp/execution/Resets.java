@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Finds the consumers that end every connection with a reset, as an old Jedis and some proxies do (ADR 131). Confined to the
+ * Finds the consumers that end every connection with a reset, as an old Jedis and some proxies do (ADR 55). Confined to the
  * event loop.
  *
  * <p>One such reset looks like that of a client that has failed with the reply unread, so the element goes back, as a

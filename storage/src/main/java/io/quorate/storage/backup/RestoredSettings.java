@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Determines the Redis settings that a cluster has after a full restore (ADR 104). */
+/** Determines the Redis settings that a cluster has after a full restore (ADR 24). */
 public final class RestoredSettings {
     private static final Logger LOG = LoggerFactory.getLogger(RestoredSettings.class);
 

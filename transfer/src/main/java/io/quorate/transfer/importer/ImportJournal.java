@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the records of an import, and saves its progress next to its input, in {@code <name>.import-progress}. A resumed import
- * reads the finished records again, and compares their checksum (ADR 33). Not thread-safe.
+ * reads the finished records again, and compares their checksum (ADR 139). Not thread-safe.
  */
 final class ImportJournal {
     private static final int FORMAT = 2;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Ends a load whose data the node would evict at once, or to which it could add nothing (ADR 128). Both suppliers return empty
+ * Ends a load whose data the node would evict at once, or to which it could add nothing (ADR 84). Both suppliers return empty
  * while they cannot tell.
  *
  * @param limits the settings that hold once the node serves

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Compares the snapshots of a migration with the size limits of the target, before any key is written (ADR 128). */
+/** Compares the snapshots of a migration with the size limits of the target, before any key is written (ADR 84). */
 final class SnapshotSizes {
     private SnapshotSizes() {}
 

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  * which is new for each writer, so that a batch of an earlier one has no effect once its positions have been read.
  *
  * <p>The leader counts its evictions in the same hash. From the first one on, a missing key that was written before is stale
- * when a change needs it (ADR 103).
+ * when a change needs it (ADR 67).
  *
  * <p>After an exception, the writer must be replaced. Not thread-safe.
  */

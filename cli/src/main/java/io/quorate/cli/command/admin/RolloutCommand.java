@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** {@code quorate rollout}. Kubernetes itself would stop a pod while one with a lower ordinal is down (ADR 85). */
+/** {@code quorate rollout}. Kubernetes itself would stop a pod while one with a lower ordinal is down (ADR 35). */
 @Command(
         name = "rollout",
         description = {

@@ -10,7 +10,7 @@ import io.quorate.core.replica.state.WorkerMemory;
  * otherwise need one.
  *
  * <p>Everything after the snapshot's position, or after the peer's match index, is pinned until the peer has caught up.
- * All pins of a worker share one budget. A full pin borrows spare memory, up to the size of the replica (ADR 95). If it
+ * All pins of a worker share one budget. A full pin borrows spare memory, up to the size of the replica (ADR 59). If it
  * still overflows, its snapshot is useless and is aborted, and the next attempt requests twice as much.
  *
  * <p>A large replica also retains what a silent member lacks, while that is much less than a snapshot, so that a restart

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The log entry that the leader is building. The writes of one event loop iteration become one entry (group commit).
  *
- * <p>An entry changes a key at most once, because its position is the revision of that version (ADR 13). Collections are
+ * <p>An entry changes a key at most once, because its position is the revision of that version (ADR 6). Collections are
  * the exception: a Redis command's change replaces an earlier one in the open entry, unless a client may have learned that
  * revision. So the pages of a busy queue are logged once for each entry, not for each command.
  */

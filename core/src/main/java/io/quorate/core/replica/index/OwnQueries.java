@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queries of a transaction or script that runs as a long request (ADR 132). They read indexes that equal the request's
+ * The queries of a transaction or script that runs as a long request (ADR 125). They read indexes that equal the request's
  * snapshot, and the engine adds what the request has written. The event loop uses this only while the request does not run.
  */
 public final class OwnQueries {

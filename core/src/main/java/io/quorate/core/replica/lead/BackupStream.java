@@ -65,7 +65,7 @@ public final class BackupStream {
     void fixPosition(boolean isEstablished) {
         if (context.round().isAfter(round)) {
             round = context.round();
-            // A restore resolves a large write that is partly applied (ADR 104).
+            // A restore resolves a large write that is partly applied (ADR 24).
             boolean isRestorable = context.rules.enforces(Rule.RESTORE_POINT_AWAITS_NO_WRITE) || staged.isIdle();
             cut = isEstablished && isRestorable ? replica.table().applied() : null;
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class CacheClock {
     private static final long INITIAL_LIMIT_BYTES = 1 << 20;
 
-    /** Each young collection copies the new entries, which is most of its pause under an ordinary load (ADR 80). */
+    /** Each young collection copies the new entries, which is most of its pause under an ordinary load (ADR 76). */
     private static final int DECLINED_PER_REMOVAL = 63;
 
     private static final int MAX_DECLINED = 256;

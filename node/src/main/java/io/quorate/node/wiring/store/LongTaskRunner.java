@@ -135,7 +135,7 @@ public final class LongTaskRunner {
                 }
             };
             try {
-                // Only a replica that is read outside of a snapshot caches its records (ADR 123).
+                // Only a replica that is read outside of a snapshot caches its records (ADR 76).
                 store.readCached(query.partition(), Space.KEYS, InternalRecord.INDEXES.in(Database.SHARDED));
                 query.task().run(run);
             } catch (CorruptionException corruption) {

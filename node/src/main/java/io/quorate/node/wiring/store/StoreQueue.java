@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.SequencedSet;
 
 /**
- * Orders the work of a store's writer (ADR 88). Urgent work overtakes that of other partitions, and takes the earlier
+ * Orders the work of a store's writer (ADR 59). Urgent work overtakes that of other partitions, and takes the earlier
  * work of its own partition along. Other work overtakes nothing. The worker's backpressure limits the length.
  * Thread-safe.
  */

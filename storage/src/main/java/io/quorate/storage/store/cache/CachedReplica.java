@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * unknown.
  *
  * <p>Whole records are worth their memory only where they are read, which is usually at the leader. Any other replica
- * caches <em>summaries</em>, which are enough to count its keys and to find the expired ones (ADR 123).
+ * caches <em>summaries</em>, which are enough to count its keys and to find the expired ones (ADR 76).
  *
  * <p>Any thread may read, and one at a time may write. Until a write returns, its keys may read as before.
  */

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Bloom filter of a replica's stored keys, which answers most lookups of absent keys without the store (ADR 89). The bits
+ * A Bloom filter of a replica's stored keys, which answers most lookups of absent keys without the store (ADR 76). The bits
  * of a key are in one word (Putze, Sanders and Singler, "Cache-, Hash- and Space-Efficient Bloom Filters").
  *
  * <p>A scan builds it when lookups that found nothing have cost about as much as that scan. It grows with the data

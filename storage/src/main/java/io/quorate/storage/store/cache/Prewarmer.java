@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fills the record cache with a paced scan of each replica that begins to be read (ADR 92). It ends when its thread is interrupted. */
+/** Fills the record cache with a paced scan of each replica that begins to be read (ADR 76). It ends when its thread is interrupted. */
 public final class Prewarmer implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Prewarmer.class);
     private static final long LOGGED_BYTES = 64 << 20;

@@ -53,7 +53,7 @@ final class RocksOptions implements AutoCloseable {
     /** The files in level 0 that start a compaction. Checkpoints are small, so this is twice RocksDB's default. */
     private static final int COMPACTION_FILES = 8;
 
-    /** The data has this many more, because each of its compactions rewrites the whole level below (ADR 91). */
+    /** The data has this many more, because each of its compactions rewrites the whole level below (ADR 110). */
     private static final int EXTRA_DATA_FILES = 6;
 
     /** RocksDB's defaults for the numbers of such files that slow writes down and stop them. */

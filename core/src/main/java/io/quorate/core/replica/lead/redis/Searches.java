@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * indexed key has changed or expired since, or else those of a new one. Each query then runs off the event loop, on the
  * snapshot of that update, and is answered like any read.
  *
- * <p>A long request with queries takes the place of a group, and gets the indexes as of its own snapshot (ADR 132).
+ * <p>A long request with queries takes the place of a group, and gets the indexes as of its own snapshot (ADR 125).
  */
 public final class Searches implements LeaderComponent {
     private static final int MAX_QUERIES = 4_096;

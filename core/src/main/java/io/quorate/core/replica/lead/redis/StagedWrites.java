@@ -28,7 +28,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs changes that do not fit into one entry, all or nothing (ADR 53, 71). TLA+ module {@code LongWrites}.
+ * Logs changes that do not fit into one entry, all or nothing (ADR 53). TLA+ module {@code LongWrites}.
  *
  * <p>The pages of the collections that a write has created are logged first, as they are: no key refers to them yet.
  * Of the other parts, all but the first are <em>staged</em> as system records. The entry with the changes of the first
