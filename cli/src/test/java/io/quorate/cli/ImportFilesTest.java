@@ -165,7 +165,7 @@ class ImportFilesTest {
                 arguments("key,value\nx,'big\nz',7\n", "3 cells instead of 2"),
                 arguments("key,value\nx,'a\nb'\ny,'big' box\n", "line 4: invalid CSV: a quote is not closed"),
                 arguments(
-                        "key,value\nx,'" + "y,1\n".repeat(2_000_000),
+                        "key,value\nx,'" + "y,1\n".repeat(4_000_000),
                         "line 2: a quote is not closed, or the row has more"),
                 arguments("x,red\ny,blue\n", "line 1: the header has no column key"),
                 arguments("x,red\nkey,value\ny,blue\n", "line 1: the header has no column key"),

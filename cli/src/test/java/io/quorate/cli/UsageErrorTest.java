@@ -82,6 +82,17 @@ class UsageErrorTest {
     }
 
     @Test
+    void upLeavesNoLogInTheDirectoryOfAnotherCommand() throws IOException {
+        Files.createFile(directory.resolve("dump.rdb"));
+        System.clearProperty("quorate.log.file");
+
+        assertThat(run("up --data " + directory)).isEqualTo(ExitCode.FAILED);
+        // Logging starts once in a JVM, so only this shows where it would go.
+        assertThat(System.getProperty("quorate.log.file")).isNull();
+        assertThat(directory.toFile().list()).containsOnly("dump.rdb");
+    }
+
+    @Test
     void aPortInUseIsReported() throws IOException {
         // The controller's ports must be free too, which is not certain in the ephemeral range.
         try (ServerSocket taken = new ServerSocket(6_711, 1, InetAddress.getLoopbackAddress())) {

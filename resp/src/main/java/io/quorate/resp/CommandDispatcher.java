@@ -9,6 +9,7 @@ import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
@@ -18,6 +19,7 @@ import io.quorate.resp.client.Prepared;
 import io.quorate.resp.client.Transaction;
 import io.quorate.resp.command.ClusterCommands;
 import io.quorate.resp.command.CommandTable;
+import io.quorate.resp.command.MigrationCommands;
 import io.quorate.resp.command.PubSubCommands;
 import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.execution.Call;
@@ -302,6 +304,12 @@ final class CommandDispatcher {
             Deliveries.Delivery delivery = deliveries.begin(client.database(), false);
             pipeline.queues()
                     .add(delivery.wrap(call), reply -> command.accept(delivery.replied(pipeline.limited(reply))));
+        } else if (spec.name().equals(CopyCommandsV1.READ_ONLY)) {
+            pipeline.queues()
+                    .add(
+                            call,
+                            reply -> command.accept(MigrationCommands.numbered(
+                                    reply, client.settings().numbering())));
         } else if (KeyCalls.isLarge(arguments)) {
             pipeline.runAlone(command, callback -> pipeline.queues().add(call, callback));
         } else {

@@ -25,7 +25,7 @@ public record Key(Database database, Bytes name) {
     }
 
     /** Returns the start of a name as one line of text, or in hexadecimal if it is none. */
-    static String printable(Bytes name) {
+    public static String printable(Bytes name) {
         Bytes start = name.slice(0, Math.min(name.length(), MAX_SHOWN_BYTES));
         return start.asUtf8()
                 .filter(text -> text.chars().noneMatch(Character::isISOControl))
@@ -35,5 +35,11 @@ public record Key(Database database, Bytes name) {
 
     public Bytes stored() {
         return database.stored(name);
+    }
+
+    /** Returns the name in quotes, for a message. */
+    @Override
+    public String toString() {
+        return "'" + printable(name) + "'";
     }
 }

@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The commands that {@code quorate migrate} sends (ADR 87). They are not for applications, so COMMAND omits them. */
-final class MigrationCommands {
+public final class MigrationCommands {
     private MigrationCommands() {}
 
     static List<CommandSpec<Preparation>> all() {
@@ -66,7 +66,7 @@ final class MigrationCommands {
         });
     }
 
-    /** {@code QUORATE.READONLY ON|OFF|NOWAIT database tag [database tag ...]}. */
+    /** {@code QUORATE.READONLY ON|OFF|NOWAIT database tag [database tag ...]}. See also {@link #numbered}. */
     private static CommandSpec<Preparation> readOnly(LeaderCommand atLeader) {
         CommandSpec<LeaderCommand> spec = CommandFamily.KEY.writes(CopyCommandsV1.READ_ONLY, -3, "", atLeader);
         return spec.withKeys(0, 0, 0).withHandler((arguments, client) -> {
@@ -96,6 +96,15 @@ final class MigrationCommands {
         Database database = client.settings().numbering().database((int) number);
         require(arguments, client, database, writes);
         return database.stored(Bytes.utf8(Long.toString(arguments.integer(at + 1))));
+    }
+
+    /** Replaces the stored keys in a leader's reply to NOWAIT with the numbers of their databases. */
+    public static Reply numbered(Reply reply, Numbering numbering) {
+        return reply instanceof Reply.Array(List<Reply> locked)
+                ? new Reply.Array(locked.stream()
+                        .<Reply>map(key -> new Reply.Int(numbering.number(Database.of(((Reply.Bulk) key).bytes()))))
+                        .toList())
+                : reply;
     }
 
     /** {@code QUORATE.REPORT direction phase lagMillis keys}. */

@@ -114,7 +114,7 @@ public final class DirectoryTarget extends PartialExport {
                 .map(length -> length <= Limits.MAX_LARGE_VALUE_BYTES)
                 .orElse(!WholeKey.isSummary(listed.record()));
         if (!fits && ++omitted <= MAX_NAMED_KEYS) {
-            omittedKeys.add(Printable.of(listed.key() + " in database " + key.database()));
+            omittedKeys.add(Printable.of(Key.printable(listed.key()) + " in database " + key.database()));
         }
         return fits;
     }

@@ -1,6 +1,7 @@
 package io.quorate.transfer.export;
 
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.rdb.RdbFormat;
@@ -74,7 +75,7 @@ public final class RdbTarget extends PartialExport {
         }
         if (!hasDisputedEntry && whole.isDisputed()) {
             hasDisputedEntry = true;
-            warnings.note("Warning: the stream " + whole.key()
+            warnings.note("Warning: the stream " + Key.printable(whole.key())
                     + " has a field or value of a length that servers encode differently."
                     + " Valkey 9.1 and Redis 8.8 require --format rdb, and earlier servers --format rdb-redis.");
         }

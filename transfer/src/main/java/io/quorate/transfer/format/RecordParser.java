@@ -10,6 +10,7 @@ import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.key.ElementSpool;
@@ -99,8 +100,9 @@ final class RecordParser {
             collection.elements().close();
             target.write(
                     collection.location(),
-                    Item.malformed("the collection " + collection.head().whole().key() + " is incomplete: part "
-                            + nextPart + " is missing or out of order"));
+                    Item.malformed("the collection "
+                            + Key.printable(collection.head().whole().key()) + " is incomplete: part " + nextPart
+                            + " is missing or out of order"));
         }
     }
 

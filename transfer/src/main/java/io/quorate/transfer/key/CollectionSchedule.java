@@ -1,6 +1,7 @@
 package io.quorate.transfer.key;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.LongKeys;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,8 +30,10 @@ public final class CollectionSchedule {
 
     private final Queue<ScheduledCopy> queue = new PriorityQueue<>(Comparator.comparingLong(ScheduledCopy::dueMillis));
 
+    private long weight;
+
     public void add(Bytes key, long sinceMillis, long nowMillis) {
-        stale.putIfAbsent(key, sinceMillis);
+        weight += stale.putIfAbsent(key, sinceMillis) == null ? LongKeys.weight(key) : 0;
         if (scheduled.putIfAbsent(key, nowMillis) == null) {
             queue.add(new ScheduledCopy(key, nowMillis));
         }
@@ -42,6 +45,11 @@ public final class CollectionSchedule {
 
     public int size() {
         return stale.size();
+    }
+
+    /** The sum of {@link LongKeys#weight} of the stale keys. */
+    public long weight() {
+        return weight;
     }
 
     /** Returns {@link Long#MAX_VALUE} if no key is stale. */
@@ -71,8 +79,8 @@ public final class CollectionSchedule {
         long startMillis = scheduled.getOrDefault(key, nowMillis);
         long pauseMillis = Math.clamp((nowMillis - startMillis) * PAUSE_FACTOR, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
         queue.add(new ScheduledCopy(key, nowMillis + pauseMillis));
-        if (isDone) {
-            stale.remove(key);
+        if (isDone && stale.remove(key) != null) {
+            weight -= LongKeys.weight(key);
         }
         return startMillis;
     }

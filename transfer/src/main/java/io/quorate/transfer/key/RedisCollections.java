@@ -9,6 +9,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
 import io.quorate.api.Value;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
@@ -281,7 +282,7 @@ public final class RedisCollections {
 
     private void lose(String reason) {
         Set<String> named = losses.computeIfAbsent(reason, _ -> new LinkedHashSet<>());
-        String name = Printable.of(key.toString());
+        String name = Printable.of(Key.printable(key));
         named.add(named.size() < MAX_NAMED_KEYS || named.contains(name) ? name : "and more");
     }
 

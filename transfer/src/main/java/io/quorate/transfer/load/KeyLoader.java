@@ -5,7 +5,7 @@ import static io.quorate.transfer.redis.Resp.number;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
-import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.rdb.Payload;
@@ -14,7 +14,6 @@ import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.KeyCommands;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.translate.CommandEffect;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,8 +80,7 @@ record KeyLoader(CommandPipeline pipeline, Optional<PostponedExpiry> expiry, Pat
             return WholeKey.decode(
                     key, expiresMillis, new ElementSpool(spoolDirectory), sink -> Payload.decode(payload, sink));
         } catch (RdbException rejected) {
-            throw unsupported(
-                    file, new DatabaseKey(Database.SHARDED, key).toString(), String.valueOf(rejected.getMessage()));
+            throw unsupported(file, "'" + Key.printable(key) + "'", String.valueOf(rejected.getMessage()));
         }
     }
 

@@ -4,6 +4,7 @@ import static io.quorate.transfer.redis.Resp.arguments;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
 import io.quorate.platform.failure.CommandFailedException;
@@ -16,7 +17,6 @@ import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.translate.CommandEffect;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.transfer.rdb.RdbReader;
 import java.io.IOException;
@@ -155,8 +155,7 @@ final class Replay {
                 }
             }
             case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) ->
-                throw KeyLoader.unsupported(
-                        file, new DatabaseKey(Database.SHARDED, key) + " of database " + database, reason);
+                throw KeyLoader.unsupported(file, "'" + Key.printable(key) + "' of database " + database, reason);
             case Item.Key(int database, WholeKey whole) -> {
                 loader.load(loadedAs(database), whole);
                 keys++;

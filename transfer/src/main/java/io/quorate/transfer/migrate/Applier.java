@@ -3,6 +3,7 @@ package io.quorate.transfer.migrate;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.redis.rdb.RdbException;
@@ -11,7 +12,6 @@ import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.TargetWriter.Stale;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyCopy;
 import io.quorate.transfer.migrate.translate.Operation;
 import io.quorate.transfer.migrate.translate.ResyncException;
@@ -133,15 +133,15 @@ final class Applier implements AutoCloseable {
     }
 
     /** Reads keys from the source, and passes each on when the stream has been queued up to that read. May omit some. */
-    private void atEqualOffsets(List<DatabaseKey> keys, Stale kind, RespClient.Sink<ShardApplier.Read> consumer)
+    private void atEqualOffsets(List<Key> keys, Stale kind, RespClient.Sink<ShardApplier.Read> consumer)
             throws IOException, CommandFailedException {
         Servers.Topology topology = replication.topology();
-        for (List<DatabaseKey> group : keys.stream()
+        for (List<Key> group : keys.stream()
                 .collect(Collectors.groupingBy(key -> List.of(topology.shardOf(key.name()), key.database())))
                 .values()) {
             ShardApplier shard = shards.get(topology.shardOf(group.getFirst().name()));
             int database = route.redisOf(group.getFirst().database()).orElseThrow();
-            for (List<DatabaseKey> page : group.stream()
+            for (List<Key> page : group.stream()
                     .gather(Gatherers.windowFixed(RespClient.PIPELINE_KEYS))
                     .toList()) {
                 for (ShardApplier.Read read : shard.read(database, page, kind)) {
@@ -153,7 +153,7 @@ final class Applier implements AutoCloseable {
     }
 
     private void copy(ShardApplier.Read read) throws IOException, CommandFailedException {
-        DatabaseKey key = read.key();
+        Key key = read.key();
         try (WholeKey whole = read.dump().decode(key.name(), new ElementSpool()).orElse(null)) {
             if (whole == null) {
                 target.add(Operation.delete(key));
@@ -171,7 +171,7 @@ final class Applier implements AutoCloseable {
 
     /** A stale key is copied first, as it would be before a cutover. */
     private void recheck(ShardApplier.Read read) throws IOException, CommandFailedException {
-        DatabaseKey key = read.key();
+        Key key = read.key();
         target.flush();
         if (target.isStale(key)) {
             copy(read);

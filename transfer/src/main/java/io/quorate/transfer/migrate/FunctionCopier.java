@@ -5,8 +5,8 @@ import static io.quorate.transfer.redis.Resp.list;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.redis.Resp;
@@ -33,12 +33,12 @@ final class FunctionCopier {
         }
         for (Map.Entry<Bytes, Bytes> present : libraries(target).entrySet()) {
             if (!wanted.remove(present.getKey(), present.getValue())
-                    && history.has(Fact.LIBRARY, new DatabaseKey(Database.SHARDED, present.getValue()))) {
+                    && history.has(Fact.LIBRARY, new Key(Database.SHARDED, present.getValue()))) {
                 target.call("FUNCTION", "DELETE", present.getKey());
             }
         }
         for (Bytes code : wanted.values()) {
-            history.add(Fact.LIBRARY, new DatabaseKey(Database.SHARDED, code));
+            history.add(Fact.LIBRARY, new Key(Database.SHARDED, code));
             history.save();
             target.call("FUNCTION", "LOAD", replaces ? "REPLACE" : List.of(), code);
         }

@@ -5,6 +5,7 @@ import static io.quorate.transfer.redis.Resp.text;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
@@ -12,7 +13,7 @@ import io.quorate.redis.rdb.Payload;
 import io.quorate.redis.rdb.RdbException;
 import io.quorate.transfer.key.RedisCollections;
 import io.quorate.transfer.migrate.Compatibility.Finding;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
+import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
@@ -55,15 +56,15 @@ final class KeyCheck {
             source.send("TYPE", key);
             source.send("MEMORY", "USAGE", key);
         }
-        List<DatabaseKey> streams = new ArrayList<>();
-        List<DatabaseKey> samples = new ArrayList<>();
+        List<Key> streams = new ArrayList<>();
+        List<Key> samples = new ArrayList<>();
         for (Bytes name : page) {
-            DatabaseKey key = new DatabaseKey(destination, name);
+            Key key = new Key(destination, name);
             String type = text(source.reply());
             long size = source.replyOrError() instanceof Reply.Int(long known) ? known : 0;
             Optional<String> obstacle =
                     type.equals("string") || type.equals("none") || RedisCollections.TYPES.contains(type)
-                            ? key.obstacle()
+                            ? CommandTranslator.obstacle(key)
                             : Optional.of("Quorate does not have its type, " + type);
             if (obstacle.isPresent()) {
                 report(true, key, database, "cannot be migrated: " + obstacle.get());
@@ -93,8 +94,8 @@ final class KeyCheck {
     }
 
     /** A later release of the source may store a type in a form that the snapshot's reader does not know. */
-    private void checkEncodings(RespClient source, int database, List<DatabaseKey> samples) throws IOException {
-        for (DatabaseKey key : samples) {
+    private void checkEncodings(RespClient source, int database, List<Key> samples) throws IOException {
+        for (Key key : samples) {
             if (source.attempt("DUMP", key.name()) instanceof Reply.Bulk(Bytes payload)) {
                 try {
                     Payload.decode(payload, _ -> {});
@@ -106,17 +107,17 @@ final class KeyCheck {
     }
 
     /** The statistics of commands do not show their options, but a stream counts its idempotent entries. */
-    private void checkProducers(RespClient source, int database, List<DatabaseKey> streams) throws IOException {
+    private void checkProducers(RespClient source, int database, List<Key> streams) throws IOException {
         Iterator<Reply> replies = source.pipeline(streams, key -> List.of("XINFO", "STREAM", key.name()))
                 .iterator();
-        for (DatabaseKey key : streams) {
+        for (Key key : streams) {
             if (Resp.number(Resp.members(replies.next()).getOrDefault("iids-added", Reply.ZERO)) > 0) {
                 report(true, key, database, "is written with XADD IDMP or IDMPAUTO, which Quorate does not support");
             }
         }
     }
 
-    private void report(boolean isProblem, DatabaseKey key, int database, String predicate) {
+    private void report(boolean isProblem, Key key, int database, String predicate) {
         if (findings.size() < MAX_FINDINGS) {
             findings.add(new Finding(isProblem, "The key " + key + " of database " + database + " " + predicate + "."));
         } else if (isProblem) {

@@ -4,11 +4,11 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.files.Directories;
 import io.quorate.platform.threads.Pause;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.migrate.translate.ResyncException;
 import io.quorate.transfer.redis.RespClient;
@@ -231,7 +231,7 @@ public final class Migration {
             case ControlSocket.Recheck(int database, List<byte[]> keys) -> {
                 List<Progress.Recheck> rechecks = keys.stream()
                         .map(key -> new Progress.Recheck(
-                                new DatabaseKey(new Database(database), Bytes.wrap(key)), new CompletableFuture<>()))
+                                new Key(new Database(database), Bytes.wrap(key)), new CompletableFuture<>()))
                         .toList();
                 progress.rechecks.addAll(rechecks);
                 List<String> differences = new ArrayList<>();

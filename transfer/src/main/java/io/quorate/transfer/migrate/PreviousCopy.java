@@ -2,9 +2,9 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.index.ServerIndexes;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.migrate.translate.Operation;
 import io.quorate.transfer.redis.RespClient;
@@ -21,7 +21,7 @@ final class PreviousCopy {
         forEachKey(target, databases, key -> target.add(Operation.delete(key)));
         for (target.flush(); target.countStale() > 0; target.flush()) {
             for (TargetWriter.Stale kind : TargetWriter.Stale.values()) {
-                for (DatabaseKey key : target.staleKeys(kind, Progress.MAX_READ_KEYS)) {
+                for (Key key : target.staleKeys(kind, Progress.MAX_READ_KEYS)) {
                     target.add(Operation.delete(key));
                 }
             }
@@ -31,7 +31,7 @@ final class PreviousCopy {
             target.client.select(database);
             for (Bytes index :
                     ServerIndexes.read(target.client, _ -> {}).definitions().keySet()) {
-                if (target.history.has(Fact.INDEX, new DatabaseKey(database, index))) {
+                if (target.history.has(Fact.INDEX, new Key(database, index))) {
                     target.client.call("FT.DROPINDEX", index);
                 }
             }
@@ -39,12 +39,12 @@ final class PreviousCopy {
     }
 
     /** Fails at the first key that the migration has not written. */
-    private static void forEachKey(TargetWriter target, List<Database> databases, RespClient.Sink<DatabaseKey> action)
+    private static void forEachKey(TargetWriter target, List<Database> databases, RespClient.Sink<Key> action)
             throws IOException, CommandFailedException {
         for (Database database : databases) {
             target.client.scan(database, names -> {
                 for (Bytes name : names) {
-                    DatabaseKey key = new DatabaseKey(database, name);
+                    Key key = new Key(database, name);
                     if (!target.history.has(Fact.WRITTEN, key)) {
                         throw new CommandFailedException(Route.nameOf(target.client, database) + " has the key " + key
                                 + ", which the migration did not write, so it is not replaced by the new"

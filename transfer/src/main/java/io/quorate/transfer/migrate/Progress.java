@@ -1,9 +1,9 @@
 package io.quorate.transfer.migrate;
 
+import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.key.KeyDump;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.Servers;
 import java.util.HashSet;
 import java.util.Optional;
@@ -77,7 +77,7 @@ public final class Progress {
     }
 
     /** A key to compare at equal offsets. The result is its {@link KeyDump#difference}. */
-    record Recheck(DatabaseKey key, CompletableFuture<String> result) {}
+    record Recheck(Key key, CompletableFuture<String> result) {}
 
     /** A request to end as soon as the target has everything that these primaries have. */
     record Drain(Servers.Topology topology, CompletableFuture<Boolean> isDrained) {}
@@ -125,7 +125,7 @@ public final class Progress {
         notes.accept(warning);
     }
 
-    void rechecked(DatabaseKey key, String difference) {
+    void rechecked(Key key, String difference) {
         rechecks.removeIf(each -> each.key().equals(key) && each.result().complete(difference));
     }
 

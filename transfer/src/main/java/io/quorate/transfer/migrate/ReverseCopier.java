@@ -7,6 +7,7 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.platform.failure.CommandFailedException;
@@ -18,7 +19,6 @@ import io.quorate.transfer.index.StoredIndexes;
 import io.quorate.transfer.key.CollectionSchedule;
 import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.key.Warnings;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.UnavailableException;
@@ -61,7 +61,7 @@ final class ReverseCopier {
     private final Set<Bytes> large = new HashSet<>();
     private final CollectionSchedule schedule = new CollectionSchedule();
     private final Warnings warnings;
-    private final List<DatabaseKey> parts;
+    private final List<Key> parts;
     private IndexCopier indexes;
     private RespClient worker;
     private Primaries redis;
@@ -133,7 +133,7 @@ final class ReverseCopier {
     }
 
     /** Copies or schedules changed keys, and names them to a listener. Returns whether there were no more. */
-    private boolean round(Consumer<DatabaseKey> listener) throws IOException, CommandFailedException {
+    private boolean round(Consumer<Key> listener) throws IOException, CommandFailedException {
 
         Iterator<String> position = positions.iterator();
         worker.select(Database.SHARDED);
@@ -157,7 +157,7 @@ final class ReverseCopier {
             List<Bytes> small = new ArrayList<>();
             for (Object name : list(reply.getLast())) {
                 Bytes stored = database.stored(bytes(name));
-                listener.accept(new DatabaseKey(database, bytes(name)));
+                listener.accept(new Key(database, bytes(name)));
                 if (large.contains(stored)) {
                     schedule.add(stored, nowMillis(), nowMillis());
                 } else {
@@ -285,14 +285,14 @@ final class ReverseCopier {
 
     /** A key that has changed since its last copy is copied first, as it would be before a cutover. */
     private void recheck() throws IOException, CommandFailedException {
-        Map<DatabaseKey, String> differences = new HashMap<>();
+        Map<Key, String> differences = new HashMap<>();
         for (Progress.Recheck each : List.copyOf(progress.rechecks)) {
             differences.put(each.key(), writer.compare(each.key(), false));
         }
-        Set<DatabaseKey> changed = new HashSet<>();
+        Set<Key> changed = new HashSet<>();
         if (!differences.isEmpty() && round(changed::add) && uncopied.isEmpty()) {
-            for (Map.Entry<DatabaseKey, String> each : differences.entrySet()) {
-                DatabaseKey key = each.getKey();
+            for (Map.Entry<Key, String> each : differences.entrySet()) {
+                Key key = each.getKey();
                 boolean isStale = changed.contains(key) || schedule.isStale(key.stored());
                 String difference = isStale && !each.getValue().isEmpty() ? writer.compare(key, true) : each.getValue();
                 boolean isEvicted =

@@ -4,11 +4,11 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.rdb.RdbException;
 import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.redis.RedisAddress;
@@ -38,7 +38,7 @@ final class ReverseWriter {
     private final boolean overwrites;
 
     /** The sizes of the unconfirmed writes that may exceed a limit. */
-    private final Map<DatabaseKey, Long> large = new LinkedHashMap<>();
+    private final Map<Key, Long> large = new LinkedHashMap<>();
 
     ReverseWriter(Route route, RespClient worker, Primaries redis, KeyHistory history, boolean overwrites) {
         this.route = route;
@@ -51,16 +51,16 @@ final class ReverseWriter {
     /** Durably takes over keys, unless Redis has one of them that the migration has not written. */
     void claim(Database database, List<Bytes> names) throws IOException, CommandFailedException {
         List<Bytes> unknown = names.stream()
-                .filter(name -> !overwrites && !history.has(Fact.RETURNED, new DatabaseKey(database, name)))
+                .filter(name -> !overwrites && !history.has(Fact.RETURNED, new Key(database, name)))
                 .toList();
         List<Bytes> foreign = redis.filter(database, unknown, true);
         if (!foreign.isEmpty()) {
             throw new CommandFailedException(
                     "Database " + route.redisOf(database).orElseThrow() + " of Redis has the key "
-                            + new DatabaseKey(database, foreign.getFirst())
+                            + new Key(database, foreign.getFirst())
                             + ", which the migration did not write. To replace all keys of the migrated databases, add --overwrite.");
         }
-        names.forEach(name -> history.add(Fact.RETURNED, new DatabaseKey(database, name)));
+        names.forEach(name -> history.add(Fact.RETURNED, new Key(database, name)));
         history.save();
     }
 
@@ -83,19 +83,19 @@ final class ReverseWriter {
             for (Bytes name : page) {
                 KeyDump.request(worker, name);
             }
-            List<DatabaseKey> sent = new ArrayList<>();
+            List<Key> sent = new ArrayList<>();
             List<Bytes> refused = new ArrayList<>();
             for (Bytes name : page) {
                 KeyDump dump = KeyDump.read(worker);
                 if (dump.error().isEmpty() || page.size() == 1) {
-                    sent.add(new DatabaseKey(database, name));
+                    sent.add(new Key(database, name));
                     sizes.accept(database.stored(name), dump.payload().length());
                     send(sent.getLast(), dump);
                 } else {
                     refused.add(name);
                 }
             }
-            for (DatabaseKey key : sent) {
+            for (Key key : sent) {
                 confirm(key);
             }
             // The worker may have the memory for one large key at a time.
@@ -106,7 +106,7 @@ final class ReverseWriter {
     }
 
     /** Returns the {@link KeyDump#difference} of a key, after copying it if that is asked for. */
-    String compare(DatabaseKey key, boolean copies) throws IOException, CommandFailedException {
+    String compare(Key key, boolean copies) throws IOException, CommandFailedException {
         KeyDump original = KeyDump.read(worker, key.database(), key.name());
         redis.select(key.database());
         if (copies) {
@@ -118,7 +118,7 @@ final class ReverseWriter {
     }
 
     /** Sends the write of a key. Its reply is for {@link #confirm}. */
-    private void send(DatabaseKey key, KeyDump dump) throws IOException, CommandFailedException {
+    private void send(Key key, KeyDump dump) throws IOException, CommandFailedException {
         RespClient primary = redis.primaryOf(key.name());
         try {
             List<Bytes> command = dump.replacement(primary, key.name());
@@ -136,8 +136,7 @@ final class ReverseWriter {
     }
 
     /** Uses a connection of its own, because the other one has replies outstanding. */
-    private void requireFit(RedisAddress primary, DatabaseKey key, long bytes)
-            throws IOException, CommandFailedException {
+    private void requireFit(RedisAddress primary, Key key, long bytes) throws IOException, CommandFailedException {
         try (RespClient server = route.redis().connect(primary)) {
             for (String parameter : SIZE_LIMITS) {
                 long limit = server.config(parameter).map(Long::valueOf).orElse(Long.MAX_VALUE);
@@ -150,7 +149,7 @@ final class ReverseWriter {
         }
     }
 
-    private void confirm(DatabaseKey key) throws IOException, CommandFailedException {
+    private void confirm(Key key) throws IOException, CommandFailedException {
         try {
             redis.primaryOf(key.name()).reply();
             large.remove(key);

@@ -5,11 +5,11 @@ import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.key.DatabaseMapping;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
@@ -190,11 +190,11 @@ public record Route(
     }
 
     /** Returns a key for each partition of each of the databases. */
-    static List<DatabaseKey> parts(RespClient worker, Collection<Database> databases) throws UnavailableException {
+    static List<Key> parts(RespClient worker, Collection<Database> databases) throws UnavailableException {
         Partitioning partitioning = partitioning(worker);
         return databases.stream()
                 .flatMap(database ->
-                        tags(partitioning, database).stream().map(tag -> new DatabaseKey(database, Resp.bytes(tag))))
+                        tags(partitioning, database).stream().map(tag -> new Key(database, Resp.bytes(tag))))
                 .toList();
     }
 }

@@ -6,6 +6,7 @@ import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
@@ -18,7 +19,6 @@ import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.TargetWriter.Stale;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyCopy;
 import io.quorate.transfer.migrate.translate.Operation;
 import io.quorate.transfer.migrate.translate.ResyncException;
@@ -48,7 +48,7 @@ final class ShardApplier implements AutoCloseable {
     private static final long POLL_MILLIS = 5;
 
     /** A key as it was when the stream had this offset. */
-    record Read(DatabaseKey key, KeyDump dump, long offset) {}
+    record Read(Key key, KeyDump dump, long offset) {}
 
     private final Route route;
     private final Replication replication;
@@ -123,14 +123,14 @@ final class ShardApplier implements AutoCloseable {
             }
             case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) -> {
                 if (route.quorateOf(database).isPresent()) {
-                    throw CommandTranslator.cannotApply("the key " + new DatabaseKey(Database.SHARDED, key), reason);
+                    throw CommandTranslator.cannotApply("the key '" + Key.printable(key) + "'", reason);
                 }
             }
             case Item.Key(int database, WholeKey whole) -> {
                 try (whole) {
                     Optional<Database> destination = route.quorateOf(database);
                     if (destination.isPresent()) {
-                        DatabaseKey key = new DatabaseKey(destination.get(), whole.key());
+                        Key key = new Key(destination.get(), whole.key());
                         new KeyCopy(key, target.history, sink).write(whole);
                         progress.keys.incrementAndGet();
                     }
@@ -245,11 +245,11 @@ final class ShardApplier implements AutoCloseable {
      * because a server runs the commands that arrive together without interruption. A transaction would rule it out, but
      * Redis 6.2 and 7.0 refuse even reads in a transaction when they are out of memory.
      */
-    List<Read> read(int database, List<DatabaseKey> keys, Stale kind) throws IOException, CommandFailedException {
+    List<Read> read(int database, List<Key> keys, Stale kind) throws IOException, CommandFailedException {
         RespClient source = primary();
         source.select(database);
         source.send("ROLE");
-        for (DatabaseKey key : keys) {
+        for (Key key : keys) {
             switch (kind) {
                 case KEY -> KeyDump.request(source, key.name());
                 case TTL -> source.send(KeyDump.ttlCommand(source), key.name());
@@ -259,7 +259,7 @@ final class ShardApplier implements AutoCloseable {
         List<Read> reads = new ArrayList<>();
         long bytes = 0;
         long before = offset(source.reply());
-        for (DatabaseKey key : keys) {
+        for (Key key : keys) {
             KeyDump dump = kind == Stale.KEY ? KeyDump.read(source) : KeyDump.readTtl(source);
             long after = offset(source.reply());
             if (after == before && bytes < MAX_READ_BYTES) {

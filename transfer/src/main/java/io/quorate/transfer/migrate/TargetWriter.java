@@ -11,6 +11,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
@@ -19,7 +20,6 @@ import io.quorate.platform.text.Printable;
 import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.migrate.translate.Operation;
@@ -152,7 +152,7 @@ final class TargetWriter {
     static void requireEmpty(RespClient worker, Database database) throws IOException, CommandFailedException {
         worker.scan(database, keys -> {
             throw new CommandFailedException(Route.nameOf(worker, database) + " is not empty: it has the key "
-                    + new DatabaseKey(database, keys.getFirst())
+                    + new Key(database, keys.getFirst())
                     + ". Choose another database with --db, or use the --state directory of the migration that"
                     + " wrote it.");
         });
@@ -177,7 +177,7 @@ final class TargetWriter {
         return databases.values().stream().flatMap(List::stream);
     }
 
-    private Partition partitionOf(DatabaseKey key) throws IOException, CommandFailedException {
+    private Partition partitionOf(Key key) throws IOException, CommandFailedException {
         claim(key.database());
         return Objects.requireNonNull(databases.get(key.database()))
                 .get(key.database().isSharded() ? partitioning.of(key.stored()) : 0);
@@ -207,8 +207,8 @@ final class TargetWriter {
 
     private void queue(Operation operation, String position) throws IOException, CommandFailedException {
         List<Bytes> written = new ArrayList<>();
-        for (DatabaseKey key : operation.keys()) {
-            Optional<String> obstacle = key.obstacle();
+        for (Key key : operation.keys()) {
+            Optional<String> obstacle = CommandTranslator.obstacle(key);
             if (obstacle.isPresent()) {
                 throw CommandTranslator.cannotApply("the key " + key, obstacle.get());
             }
@@ -250,7 +250,7 @@ final class TargetWriter {
         claim(database);
         commands.stream()
                 .filter(command -> command.keyword(0).equals("FT.CREATE"))
-                .forEach(create -> history.add(Fact.INDEX, new DatabaseKey(database, create.at(1))));
+                .forEach(create -> history.add(Fact.INDEX, new Key(database, create.at(1))));
         flush();
         client.select(database);
         new IndexCopier(new Warnings(notes)).apply(client, commands, true);
@@ -351,7 +351,7 @@ final class TargetWriter {
     }
 
     /** Whether the database of a key has evicted any key of this generation. */
-    boolean hasEvicted(DatabaseKey key) throws IOException, CommandFailedException {
+    boolean hasEvicted(Key key) throws IOException, CommandFailedException {
         Partition partition = partitionOf(key);
         if (partition.evictions == 0) {
             flush();
@@ -360,7 +360,7 @@ final class TargetWriter {
         return partition.evictions > 0;
     }
 
-    boolean isStale(DatabaseKey key) throws IOException, CommandFailedException {
+    boolean isStale(Key key) throws IOException, CommandFailedException {
         Partition partition = partitionOf(key);
         client.select(key.database());
         return partition.staleKeys > 0
@@ -368,13 +368,13 @@ final class TargetWriter {
                         || number(client.call("SISMEMBER", partition.setOf(Stale.TTL), key.name())) == 1);
     }
 
-    List<DatabaseKey> staleKeys(Stale kind, int limit) throws IOException, CommandFailedException {
-        List<DatabaseKey> keys = new ArrayList<>();
+    List<Key> staleKeys(Stale kind, int limit) throws IOException, CommandFailedException {
+        List<Key> keys = new ArrayList<>();
         for (Partition partition : claimed().toList()) {
             if (partition.staleKeys > 0 && keys.size() < limit) {
                 client.select(partition.database);
                 list(client.call("SRANDMEMBER", partition.setOf(kind), limit - keys.size()))
-                        .forEach(key -> keys.add(new DatabaseKey(partition.database, bytes(key))));
+                        .forEach(key -> keys.add(new Key(partition.database, bytes(key))));
             }
         }
         return keys;

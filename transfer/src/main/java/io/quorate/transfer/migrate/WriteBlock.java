@@ -8,12 +8,12 @@ import static io.quorate.transfer.redis.Resp.text;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
 import io.quorate.transfer.redis.RedisAddress;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
@@ -175,13 +175,13 @@ public final class WriteBlock {
     private static void makeReadOnly(
             RespClient worker, List<Database> databases, boolean isRequired, BooleanSupplier isCanceled)
             throws IOException, CommandFailedException {
-        List<DatabaseKey> locked = Route.parts(worker, databases);
+        List<Key> locked = Route.parts(worker, databases);
         while (!locked.isEmpty() && !isCanceled.getAsBoolean()) {
             locked = setReadOnly(worker, locked, true, isRequired);
             if (!locked.isEmpty() && (!Pause.millis(POLL_MILLIS) || isCanceled.getAsBoolean())) {
                 // The sharded database counts as locked with any other of its partition.
-                Database database = Collections.max(
-                        locked.stream().map(DatabaseKey::database).toList());
+                Database database =
+                        Collections.max(locked.stream().map(Key::database).toList());
                 throw new UnavailableException("a script, long command or transaction kept keys of database "
                         + worker.numbering().number(database) + " locked beyond --timeout");
             }
@@ -297,12 +297,11 @@ public final class WriteBlock {
      *
      * @param isRequired whether the user must have the permission; otherwise the databases may belong to other users
      */
-    private static List<DatabaseKey> setReadOnly(
-            RespClient worker, List<DatabaseKey> parts, boolean isOn, boolean isRequired)
+    private static List<Key> setReadOnly(RespClient worker, List<Key> parts, boolean isOn, boolean isRequired)
             throws IOException, CommandFailedException {
         String mode = isOn ? CopyCommandsV1.NO_WAIT : "OFF";
         Partitioning partitioning = Route.partitioning(worker);
-        List<List<DatabaseKey>> groups = List.copyOf(parts.stream()
+        List<List<Key>> groups = List.copyOf(parts.stream()
                 .collect(Collectors.groupingBy(part -> partitioning.of(part.stored())))
                 .values());
         Numbering numbering = worker.numbering();
@@ -317,13 +316,14 @@ public final class WriteBlock {
                                                 Resp.command(numbering.number(part.database()), part.name()).stream())
                                         .toList()))
                 .iterator();
-        List<DatabaseKey> locked = new ArrayList<>();
-        for (List<DatabaseKey> group : groups) {
+        List<Key> locked = new ArrayList<>();
+        for (List<Key> group : groups) {
             Reply reply = replies.next();
             if (isRequired || !error(reply).startsWith("NOPERM")) {
-                List<Bytes> stored =
-                        list(worker.checked(reply)).stream().map(Resp::bytes).toList();
-                group.stream().filter(part -> stored.contains(part.stored())).forEach(locked::add);
+                List<Reply> numbers = list(worker.checked(reply));
+                group.stream()
+                        .filter(part -> numbers.contains(new Reply.Int(numbering.number(part.database()))))
+                        .forEach(locked::add);
             }
         }
         return locked;

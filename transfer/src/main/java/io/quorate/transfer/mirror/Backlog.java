@@ -3,8 +3,10 @@ package io.quorate.transfer.mirror;
 import io.quorate.api.Bytes;
 import io.quorate.core.key.LongKeys;
 import io.quorate.transfer.key.CollectionSchedule;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,14 +72,21 @@ final class Backlog {
         }
         inProgressSinceMillis = oldestMillis();
         Work work = new Work(
-                keys.keySet().stream()
-                        .limit(comparisons.isEmpty() ? maxKeys : MAX_KEYS)
-                        .toList(),
-                List.copyOf(comparisons.keySet()));
+                first(keys.keySet(), comparisons.isEmpty() ? maxKeys : MAX_KEYS), List.copyOf(comparisons.keySet()));
         work.keys().forEach(keys::remove);
         weight -= work.keys().stream().mapToLong(LongKeys::weight).sum();
         comparisons.clear();
         return work;
+    }
+
+    /** Returns the first keys, until their {@link LongKeys#weight} has reached the limit. */
+    static List<Bytes> first(Iterable<Bytes> keys, int maxKeys) {
+        List<Bytes> first = new ArrayList<>();
+        Iterator<Bytes> rest = keys.iterator();
+        for (int weight = 0; weight < maxKeys && rest.hasNext(); weight += LongKeys.weight(first.getLast())) {
+            first.add(rest.next());
+        }
+        return first;
     }
 
     /** Requeues keys that still differ. */
@@ -88,7 +97,7 @@ final class Backlog {
     /** Queues a collection of the current work for copying. Blocks while {@link #MAX_KEYS} others wait. */
     synchronized void addCollection(Bytes key) {
         try {
-            while (collections.size() >= MAX_KEYS) {
+            while (collections.weight() >= MAX_KEYS) {
                 wait();
             }
         } catch (InterruptedException e) {

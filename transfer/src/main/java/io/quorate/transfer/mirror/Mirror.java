@@ -7,6 +7,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.client.ListOptions;
 import io.quorate.client.WatchEndedException;
 import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -188,6 +190,7 @@ public final class Mirror {
 
     private void compare(Side side, ClusterKeys keys) throws RequestFailedException {
         List<Bytes> differing = new ArrayList<>();
+        AtomicLong weight = new AtomicLong();
         Optional<String> cursor = Optional.empty();
         Bytes last = Bytes.EMPTY;
         do {
@@ -195,8 +198,9 @@ public final class Mirror {
                     keys.list(scope, new ListOptions(scope.name(), ScanRequest.MAX_LIMIT, cursor, false));
             ledger.compare(side, last, page, key -> {
                 differing.add(key);
-                if (differing.size() == ROUND_KEYS) {
+                if (weight.addAndGet(LongKeys.weight(key)) >= ROUND_KEYS) {
                     round(differing);
+                    weight.set(0);
                     differing.clear();
                 }
             });
@@ -207,8 +211,11 @@ public final class Mirror {
     }
 
     private void round(List<Bytes> keys) {
-        keys.stream()
-                .gather(Gatherers.windowFixed(WriteRequest.MAX_COMMANDS))
+        List<List<Bytes>> batches = new ArrayList<>();
+        for (int at = 0; at < keys.size(); at += batches.getLast().size()) {
+            batches.add(Backlog.first(keys.subList(at, keys.size()), WriteRequest.MAX_COMMANDS));
+        }
+        batches.stream()
                 .gather(Gatherers.mapConcurrent(CONCURRENT_BATCHES, this::reconcile))
                 .forEach(backlog::requeue);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
-import io.quorate.transfer.migrate.translate.DatabaseKey;
+import io.quorate.core.key.Key;
 import io.quorate.transfer.migrate.translate.KeyHistory;
 import io.quorate.transfer.migrate.translate.KeyHistory.Fact;
 import io.quorate.transfer.redis.RespReader;
@@ -67,7 +67,7 @@ class StateFilesTest {
     @Test
     void theHistoryHasGoldenBytesAndOverwritesATornTail(@TempDir Path directory) throws IOException {
         Path path = Files.write(directory.resolve("history"), new byte[3]);
-        DatabaseKey key = new DatabaseKey(new Database(1), Bytes.utf8("a"));
+        Key key = new Key(new Database(1), Bytes.utf8("a"));
         for (boolean isKnown : List.of(false, true)) {
             try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
                 KeyHistory history = new KeyHistory();

@@ -75,6 +75,24 @@ class BacklogTest {
     }
 
     @Test
+    void aLongKeyCountsAsSeveralInARoundAndInTheSchedule() throws InterruptedException {
+        backlog.onWatchEvent(Side.FROM, Optional.empty());
+        backlog.take(1);
+        Bytes names = Bytes.utf8("k".repeat(Limits.MAX_KEY_BYTES));
+        IntStream.range(0, 10)
+                .forEach(i -> backlog.onWatchEvent(Side.FROM, Optional.of(names.view(0, names.length() - i))));
+        CollectionSchedule schedule = new CollectionSchedule();
+        schedule.add(names, 0, 0);
+        schedule.add(names, 1, 1);
+
+        assertThat(backlog.take(2_048).keys().size()).isEqualTo(8);
+        assertThat(backlog.take(2_048).keys().size()).isEqualTo(2);
+        assertThat(schedule.weight()).isEqualTo(256);
+        schedule.finish(schedule.start(1).orElseThrow(), true, 2);
+        assertThat(schedule.weight()).isZero();
+    }
+
+    @Test
     void tooManyKeysBecomeAComparison() throws InterruptedException {
         backlog.onWatchEvent(Side.FROM, Optional.empty());
         backlog.take(1);

@@ -57,8 +57,10 @@ public final class UpgradeCommand extends AdminCommand {
         }
         if (summary.replicas() == summary.writeQuorum()) {
             found.add(
-                    "each write needs all " + summary.replicas()
-                            + " replicas, so writes would block during each restart: lower write-quorum, or accept the downtime");
+                    summary.replicas() == 1
+                            ? "the data has one replica, so it is unavailable during each restart: add nodes and replicas, or accept the downtime"
+                            : "each write needs all " + summary.replicas()
+                                    + " replicas, so writes would block during each restart: lower write-quorum, or accept the downtime");
         }
         return found;
     }

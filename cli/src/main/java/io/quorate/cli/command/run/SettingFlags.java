@@ -75,8 +75,4 @@ public final class SettingFlags {
             }
         }
     }
-
-    static void configureLogging(Settings settings, Path file) {
-        LogSetup.selectWithFile(settings.lowerCase(Setting.LOG_FORMAT), settings.lowerCase(Setting.LOG_LEVEL), file);
-    }
 }

@@ -16,8 +16,10 @@ import io.quorate.node.config.RedisPorts;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.directory.Occupant;
 import io.quorate.node.jvm.IdleMemory;
 import io.quorate.node.jvm.RequestClasses;
+import io.quorate.node.logging.LogSetup;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.resp.discovery.ServerMode;
@@ -89,7 +91,12 @@ public final class Up extends PrintingCommand implements RunningCluster.Events {
     @Override
     public Integer call() throws CommandFailedException {
         Settings settings = SettingFlags.settings(spec.commandLine().getParseResult(), Role.CLUSTER, System.getenv());
-        SettingFlags.configureLogging(settings, data.directory().logFile());
+        // The log must not be created in the directory of another command.
+        Occupant.check(data.directory().root(), Role.CLUSTER);
+        LogSetup.selectWithFile(
+                settings.lowerCase(Setting.LOG_FORMAT),
+                settings.lowerCase(Setting.LOG_LEVEL),
+                data.directory().logFile());
 
         ClusterRequest request = new ClusterRequest(
                 Optional.ofNullable(controllers),

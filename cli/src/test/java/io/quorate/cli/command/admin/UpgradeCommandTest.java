@@ -48,6 +48,15 @@ class UpgradeCommandTest {
     }
 
     @Test
+    void aSingleReplicaHasNoWriteQuorumToLower() {
+        assertThat(blockers(CONTROLLER, WORKER, PARTITIONS.replaceAll(":[23]", ":1")))
+                .singleElement()
+                .asString()
+                .contains("one replica", "add nodes")
+                .doesNotContain("write-quorum");
+    }
+
+    @Test
     void rollbackIsPossibleUntilTheLastNodeIsUpgraded() {
         assertThat(UpgradeCommand.rollbackAdvice(0, 2)).contains("until the last node is upgraded");
         assertThat(UpgradeCommand.rollbackAdvice(2, 2)).contains("only to a release that supports it");

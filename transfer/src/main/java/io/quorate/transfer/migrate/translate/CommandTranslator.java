@@ -3,8 +3,10 @@ package io.quorate.transfer.migrate.translate;
 import static io.quorate.transfer.migrate.translate.CommandEffect.indexOf;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.api.Partitioning;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
@@ -84,12 +86,11 @@ public final class CommandTranslator {
         CommandSpec<?> spec = LeaderCommands.find(command)
                 .filter(found -> found.hasKeys() && found.acceptsArity(command.count()))
                 .orElseThrow(() -> cannotApply(Printable.of(name), "Quorate does not have this command"));
-        List<DatabaseKey> keys = spec.keys(command).stream()
-                .map(key -> new DatabaseKey(database, key))
-                .toList();
+        List<Key> keys =
+                spec.keys(command).stream().map(key -> new Key(database, key)).toList();
         if (name.equals("DEL") || name.equals("UNLINK")) {
             return keys.stream()
-                    .filter(key -> key.obstacle().isEmpty())
+                    .filter(key -> obstacle(key).isEmpty())
                     .map(Operation::delete)
                     .toList();
         }
@@ -140,7 +141,7 @@ public final class CommandTranslator {
     }
 
     /** An assignment is in the stream only if its condition held. */
-    private List<Operation> assignment(DatabaseKey key, Bytes value, List<Bytes> options) {
+    private List<Operation> assignment(Key key, Bytes value, List<Bytes> options) {
         List<Bytes> plain = Resp.command("SET", key.name(), value);
         boolean isRelative = false;
         int at = 0;
@@ -173,14 +174,14 @@ public final class CommandTranslator {
                 operation, Operation.of(Mode.INVALIDATE_TTL, operation.keys().getFirst()));
     }
 
-    private Operation update(String name, List<DatabaseKey> keys, Arguments command) {
-        DatabaseKey first = keys.getFirst();
+    private Operation update(String name, List<Key> keys, Arguments command) {
+        Key first = keys.getFirst();
         Operation operation = new Operation(
                 Mode.UPDATE,
                 keys,
                 keys.stream()
                         .filter(key -> history.has(Fact.MAY_EXPIRE, key))
-                        .map(DatabaseKey::name)
+                        .map(Key::name)
                         .toList(),
                 history.has(Fact.FIELDS_MAY_EXPIRE, first) ? fieldsRead(name, command) : List.of(),
                 command.argv());
@@ -228,7 +229,16 @@ public final class CommandTranslator {
     }
 
     private static Stream<Operation> invalidate(Optional<Database> database, Bytes key) {
-        return database.stream().map(target -> Operation.of(Mode.INVALIDATE, new DatabaseKey(target, key)));
+        return database.stream().map(target -> Operation.of(Mode.INVALIDATE, new Key(target, key)));
+    }
+
+    /** Returns why Quorate cannot store a key, if it cannot. */
+    public static Optional<String> obstacle(Key key) {
+        if (key.name().length() > Limits.MAX_KEY_BYTES) {
+            return Optional.of("the key is longer than " + Limits.MAX_KEY_BYTES + " bytes");
+        }
+        return Optional.of("its name is reserved")
+                .filter(_ -> key.database().isForeign(key.name()) || !Key.isKey(key.stored()));
     }
 
     public static CommandFailedException cannotApply(String what, String reason) {

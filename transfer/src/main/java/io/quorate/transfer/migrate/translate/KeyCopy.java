@@ -2,6 +2,7 @@ package io.quorate.transfer.migrate.translate;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.key.KeyCommands;
 import io.quorate.transfer.key.WholeKey;
@@ -16,7 +17,7 @@ import java.util.List;
  * Turns a whole key into operations. A large key takes several, and is stale until the last. Only one of them creates it, so
  * it ends up whole or absent. The positions within a snapshot count them, so their number must never change.
  */
-public record KeyCopy(DatabaseKey key, KeyHistory history, RespClient.Sink<Operation> sink) {
+public record KeyCopy(Key key, KeyHistory history, RespClient.Sink<Operation> sink) {
     public void write(WholeKey whole) throws IOException, CommandFailedException {
         long expiresMillis = whole.record().expiresMillis();
         boolean hasExpiringField = whole.hasExpiringField();

@@ -1,6 +1,7 @@
 package io.quorate.transfer.migrate.translate;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Key;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -43,14 +44,14 @@ public final class KeyHistory {
     private final List<Long> unsaved = new ArrayList<>();
     private @Nullable FileChannel file;
 
-    public void add(Fact fact, DatabaseKey key) {
+    public void add(Fact fact, Key key) {
         if (!has(fact, key)) {
             unsaved.add(hash(fact, key));
             insert(unsaved.getLast());
         }
     }
 
-    public boolean has(Fact fact, DatabaseKey key) {
+    public boolean has(Fact fact, Key key) {
         long hash = hash(fact, key);
         for (int probe = 0; probe < PROBES; probe++) {
             if (!bits.get(bit(hash, probe))) {
@@ -66,7 +67,7 @@ public final class KeyHistory {
         }
     }
 
-    private static long hash(Fact fact, DatabaseKey key) {
+    private static long hash(Fact fact, Key key) {
         return key.name()
                 .hash(Bytes.utf8(fact.seed + " " + key.database().code()).hash(0));
     }

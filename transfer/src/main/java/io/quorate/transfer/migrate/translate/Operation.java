@@ -1,6 +1,7 @@
 package io.quorate.transfer.migrate.translate;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.Key;
 import io.quorate.transfer.redis.Resp;
 import java.util.List;
 
@@ -12,7 +13,7 @@ import java.util.List;
  * @param requiredFields the same for fields of the first key
  */
 public record Operation(
-        Mode mode, List<DatabaseKey> keys, List<Bytes> requiredKeys, List<Bytes> requiredFields, List<Bytes> command) {
+        Mode mode, List<Key> keys, List<Bytes> requiredKeys, List<Bytes> requiredFields, List<Bytes> command) {
     /** Lua's {@code unpack} returns at most 8,000 values. */
     public static final int MAX_ARGUMENTS = 7_900;
 
@@ -33,11 +34,11 @@ public record Operation(
         REPLACE_TTL
     }
 
-    public static Operation of(Mode mode, DatabaseKey key, Object... command) {
+    public static Operation of(Mode mode, Key key, Object... command) {
         return new Operation(mode, List.of(key), List.of(), List.of(), Resp.command(command));
     }
 
-    public static Operation delete(DatabaseKey key) {
+    public static Operation delete(Key key) {
         return of(Mode.REPLACE, key, "DEL", key.name());
     }
 
@@ -54,7 +55,7 @@ public record Operation(
                 writtenKeys.size(),
                 requiredFields.size(),
                 command.size(),
-                keys.stream().map(DatabaseKey::name).toList(),
+                keys.stream().map(Key::name).toList(),
                 requiredKeys,
                 writtenKeys,
                 requiredFields,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Partitioning;
+import io.quorate.core.key.Key;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Arguments;
 import io.quorate.transfer.redis.Resp;
@@ -65,7 +66,7 @@ class CommandTranslatorTest {
                         .map(each -> each.mode() + " "
                                 + Stream.of(
                                                 each.keys().stream()
-                                                        .map(DatabaseKey::name)
+                                                        .map(Key::name)
                                                         .toList(),
                                                 each.requiredKeys(),
                                                 each.requiredFields(),
