@@ -154,7 +154,7 @@ class TransferCommandsTest {
                 .isZero();
         assertThat(requests)
                 .containsExactly(
-                        "POST /batch?db=0 {\"atomic\":false,\"items\":[{\"op\":\"put\",\"key\":\"p:a\",\"value\":\"1\","
+                        "POST /batch?db=all {\"atomic\":false,\"items\":[{\"op\":\"put\",\"db\":0,\"key\":\"p:a\",\"value\":\"1\","
                                 + "\"ifNoneMatch\":\"*\"}]}");
         assertThat(printed.toString().strip())
                 .isEqualTo("1 written, 0 skipped (0 expired, 0 existing, 0 malformed), 0 rejected, 0 unknown");

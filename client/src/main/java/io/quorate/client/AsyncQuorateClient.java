@@ -6,7 +6,6 @@ import io.quorate.api.Condition;
 import io.quorate.api.Consistency;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
-import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.stream.ClientWatches;
 import io.quorate.client.stream.DemandSubscription;
@@ -34,11 +33,11 @@ import java.util.concurrent.Flow;
  * <p>Thread-safe. It is closed together with its {@code QuorateClient}.
  */
 public final class AsyncQuorateClient {
-    private final CallRunner runner;
+    private final ClientCalls calls;
     private final ClientWatches watches;
 
-    AsyncQuorateClient(CallRunner runner, ClientWatches watches) {
-        this.runner = runner;
+    AsyncQuorateClient(ClientCalls calls, ClientWatches watches) {
+        this.calls = calls;
         this.watches = watches;
     }
 
@@ -54,7 +53,7 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#get(Bytes, ReadOptions)}. */
     public CompletableFuture<ReadResult> get(Bytes key, ReadOptions options) {
-        return runner.callAsync(ClientCalls.read(key, options));
+        return calls.read(key, options).async();
     }
 
     /** As {@link #get(Bytes)}. */
@@ -129,7 +128,7 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#write(Command, WriteOptions)}. */
     public CompletableFuture<WriteResult> write(Command command, WriteOptions options) {
-        return runner.callAsync(ClientCalls.write(command, options));
+        return calls.write(command, options).async();
     }
 
     /** As {@link QuorateClient#write(Command, String)}. */
@@ -139,17 +138,17 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#write(Command, WriteResult.Unknown)}. */
     public CompletableFuture<WriteResult> write(Command command, WriteResult.Unknown earlier) {
-        return runner.callAsync(ClientCalls.write(command, earlier));
+        return calls.write(command, earlier).async();
     }
 
     /** As {@link QuorateClient#batch(List)}. */
     public CompletableFuture<List<BatchItemResult>> batch(List<BatchItem> items) {
-        return runner.callAsync(ClientCalls.batch(items));
+        return batch(items, ClientCalls.randomKey());
     }
 
     /** As {@link QuorateClient#batch(List, String)}. */
     public CompletableFuture<List<BatchItemResult>> batch(List<BatchItem> items, String idempotencyKey) {
-        return runner.callAsync(ClientCalls.batch(items, idempotencyKey));
+        return calls.batch(items, idempotencyKey).async();
     }
 
     /** As {@link QuorateClient#atomicBatch(List)}. */
@@ -164,12 +163,12 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#atomicBatch(List, WriteOptions)}. */
     public CompletableFuture<AtomicResult> atomicBatch(List<Command> commands, WriteOptions options) {
-        return runner.callAsync(ClientCalls.atomicBatch(commands, options));
+        return calls.atomicBatch(commands, options).async();
     }
 
     /** As {@link QuorateClient#atomicBatch(List, AtomicResult.Unknown)}. */
     public CompletableFuture<AtomicResult> atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
-        return runner.callAsync(ClientCalls.atomicBatch(commands, earlier));
+        return calls.atomicBatch(commands, earlier).async();
     }
 
     /** As {@link QuorateClient#commit(List)}. */
@@ -179,12 +178,12 @@ public final class AsyncQuorateClient {
 
     /** As {@link QuorateClient#commit(List, WriteOptions)}. */
     public CompletableFuture<CommitResult> commit(List<Command> commands, WriteOptions options) {
-        return runner.callAsync(ClientCalls.commit(commands, options));
+        return calls.commit(commands, options).async();
     }
 
     /** As {@link QuorateClient#commit(List, CommitResult.Unknown)}. */
     public CompletableFuture<CommitResult> commit(List<Command> commands, CommitResult.Unknown earlier) {
-        return runner.callAsync(ClientCalls.commit(commands, earlier));
+        return calls.commit(commands, earlier).async();
     }
 
     /**
@@ -194,29 +193,30 @@ public final class AsyncQuorateClient {
      * IllegalStateException} if the client is closed. Subscribers may block.
      */
     public Flow.Publisher<ListedKey> list(ListOptions options) {
-        runner.requireOpen();
+        calls.runner().requireOpen();
         return DemandSubscription.publisher(
-                onClose -> new PagedListing(options, page -> runner.call(ClientCalls.page(page))), runner.executor());
+                onClose -> new PagedListing(options, page -> calls.page(page).run()),
+                calls.runner().executor());
     }
 
     /** As {@link QuorateClient#page}. */
     public CompletableFuture<PageResult> page(ListOptions options) {
-        return runner.callAsync(ClientCalls.page(options));
+        return calls.page(options).async();
     }
 
     /** As {@link QuorateClient#elements}. */
     public CompletableFuture<ElementsResult> elements(Bytes key, Optional<String> cursor, int limit) {
-        return runner.callAsync(ClientCalls.elements(key, cursor, limit, false));
+        return calls.elements(key, cursor, limit, false).async();
     }
 
     /** As {@link QuorateClient#elementsWithTtls}. */
     public CompletableFuture<ElementsResult> elementsWithTtls(Bytes key, Optional<String> cursor, int limit) {
-        return runner.callAsync(ClientCalls.elements(key, cursor, limit, true));
+        return calls.elements(key, cursor, limit, true).async();
     }
 
     /** As {@link QuorateClient#count(Bytes)}. */
     public CompletableFuture<CountResult> count(Bytes prefix) {
-        return runner.callAsync(ClientCalls.count(prefix));
+        return calls.count(prefix).async();
     }
 
     /** As {@link #count(Bytes)}. */
@@ -231,7 +231,9 @@ public final class AsyncQuorateClient {
      * Subscribers may block.
      */
     public Flow.Publisher<WatchEvent> watch(WatchOptions options) {
-        runner.requireOpen();
-        return DemandSubscription.publisher(onClose -> watches.start(options, onClose), runner.executor());
+        calls.runner().requireOpen();
+        return DemandSubscription.publisher(
+                onClose -> watches.start(calls.scope(), options, onClose),
+                calls.runner().executor());
     }
 }

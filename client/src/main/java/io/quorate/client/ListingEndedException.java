@@ -21,25 +21,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class ListingEndedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
+    private static final long serialVersionUID = 2L;
 
-    private final String type;
-    private final boolean retryable;
-    private final String detail;
+    private final Refusal why;
     private final @Nullable String cursor;
 
     /** @param cursor the cursor of the page that failed; empty for the first page */
     public ListingEndedException(Refusal why, Optional<String> cursor) {
         super(why.type() + ": " + why.detail());
-        this.type = why.type();
-        this.retryable = why.retryable();
-        this.detail = why.detail();
+        this.why = why;
         this.cursor = cursor.orElse(null);
     }
 
     /** Returns the error that ended the listing. */
     public Refusal why() {
-        return new Refusal(type, retryable, detail);
+        return why;
     }
 
     /** Returns the cursor to pass to {@link ListOptions#from(String)}; empty if the first page failed. */

@@ -9,12 +9,13 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.client.call.BulkWriter;
-import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.call.CollectionUpload;
 import io.quorate.client.lock.DistributedLock;
 import io.quorate.client.lock.Election;
 import io.quorate.client.lock.Lease;
+import io.quorate.client.protocol.Scope;
+import io.quorate.client.protocol.Target;
 import io.quorate.client.recipe.LeaseQueue;
 import io.quorate.client.recipe.Transactions;
 import io.quorate.client.stream.ClientWatches;
@@ -27,8 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -60,27 +59,16 @@ import org.jspecify.annotations.Nullable;
 public final class QuorateClient implements AutoCloseable {
     private static final int DATABASES = 256;
 
-    /** The client that owns the connections. */
-    private final QuorateClient root;
-
-    private final Map<Integer, QuorateClient> views = new ConcurrentHashMap<>();
-    private final CallRunner runner;
+    private final ClientCalls calls;
     private final ClientWatches watches;
-    private final Transactions transactions;
     private final AsyncQuorateClient async;
-    private final Deque<UUID> freeLeaseIds = new ConcurrentLinkedDeque<>();
+    private final Deque<UUID> freeLeaseIds;
 
-    QuorateClient(CallRunner runner, ClientWatches watches, Transactions transactions) {
-        this(null, runner, watches, transactions);
-    }
-
-    private QuorateClient(
-            @Nullable QuorateClient root, CallRunner runner, ClientWatches watches, Transactions transactions) {
-        this.root = root == null ? this : root;
-        this.transactions = transactions;
-        this.runner = runner;
+    QuorateClient(ClientCalls calls, ClientWatches watches, Deque<UUID> freeLeaseIds) {
+        this.calls = calls;
         this.watches = watches;
-        this.async = new AsyncQuorateClient(runner, watches);
+        this.freeLeaseIds = freeLeaseIds;
+        this.async = new AsyncQuorateClient(calls, watches);
     }
 
     /** Returns a builder for a new client. */
@@ -108,15 +96,21 @@ public final class QuorateClient implements AutoCloseable {
             throw new IllegalArgumentException(
                     "a database has a number from 0 to " + (DATABASES - 1) + ", not " + number);
         }
-        return root.views.computeIfAbsent(number, any -> {
-            CallRunner view = root.runner.in(number);
-            return new QuorateClient(root, view, root.watches.in(number), transactions.with(view));
-        });
+        return view(new Scope(number, Optional.empty()));
     }
 
-    /** Returns the operations that span the databases of the cluster. No request is sent. */
-    public AllDatabases allDatabases() {
-        return new AllDatabases(root.runner, root.watches);
+    /**
+     * Returns a view like that of a {@link #database}, whose keys are those of all databases in a form that the codec defines. Its
+     * batches and transactions may span databases. Its listings, counts and watches cover the whole cluster: they take only the
+     * empty prefix, need the permission to read all databases, and order only the keys of each database. It has no locks, elections
+     * or deletions by prefix.
+     */
+    public QuorateClient allDatabases(KeyCodec keys) {
+        return view(new Scope(Target.DEFAULT_DATABASE, Optional.of(keys)));
+    }
+
+    private QuorateClient view(Scope scope) {
+        return new QuorateClient(new ClientCalls(calls.runner(), scope), watches, freeLeaseIds);
     }
 
     /**
@@ -125,7 +119,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws QuorateException if the request failed
      */
     public int shardedDatabase() {
-        return root.runner.call(ClientCalls.shardedDatabase());
+        return calls.shardedDatabase();
     }
 
     /** Returns a view of this client that converts values with the codec. */
@@ -154,7 +148,7 @@ public final class QuorateClient implements AutoCloseable {
      * io.quorate.api.ReadOutcome.Served} reports which replica responded, and with what consistency.
      */
     public ReadResult get(Bytes key, ReadOptions options) {
-        return runner.call(ClientCalls.read(key, options));
+        return calls.read(key, options).run();
     }
 
     /** As {@link #get(Bytes)}. */
@@ -248,7 +242,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException as for {@link #write(Command, String)}
      */
     public WriteResult write(Command command, WriteOptions options) {
-        return runner.call(ClientCalls.write(command, options));
+        return calls.write(command, options).run();
     }
 
     /**
@@ -272,7 +266,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException as for {@link #write(Command)}
      */
     public WriteResult write(Command command, WriteResult.Unknown earlier) {
-        return runner.call(ClientCalls.write(command, earlier));
+        return calls.write(command, earlier).run();
     }
 
     /**
@@ -287,7 +281,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for an invalid number of items, and as for {@link #write(Command)}
      */
     public List<BatchItemResult> batch(List<BatchItem> items) {
-        return runner.call(ClientCalls.batch(items));
+        return batch(items, ClientCalls.randomKey());
     }
 
     /**
@@ -298,7 +292,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for an invalid idempotency key, and as for {@link #batch(List)}
      */
     public List<BatchItemResult> batch(List<BatchItem> items, String idempotencyKey) {
-        return runner.call(ClientCalls.batch(items, idempotencyKey));
+        return calls.batch(items, idempotencyKey).run();
     }
 
     /**
@@ -334,12 +328,12 @@ public final class QuorateClient implements AutoCloseable {
      *     String)}
      */
     public AtomicResult atomicBatch(List<Command> commands, WriteOptions options) {
-        return runner.call(ClientCalls.atomicBatch(commands, options));
+        return calls.atomicBatch(commands, options).run();
     }
 
     /** Resolves an atomic batch whose outcome is unknown, like {@link #write(Command, WriteResult.Unknown)}. */
     public AtomicResult atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
-        return runner.call(ClientCalls.atomicBatch(commands, earlier));
+        return calls.atomicBatch(commands, earlier).run();
     }
 
     /**
@@ -356,12 +350,12 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Like {@link #commit(List)}, with options as for {@link #atomicBatch(List, WriteOptions)}. */
     public CommitResult commit(List<Command> commands, WriteOptions options) {
-        return runner.call(ClientCalls.commit(commands, options));
+        return calls.commit(commands, options).run();
     }
 
     /** Resolves a commit whose outcome is unknown, like {@link #write(Command, WriteResult.Unknown)}. */
     public CommitResult commit(List<Command> commands, CommitResult.Unknown earlier) {
-        return runner.call(ClientCalls.commit(commands, earlier));
+        return calls.commit(commands, earlier).run();
     }
 
     /**
@@ -374,7 +368,7 @@ public final class QuorateClient implements AutoCloseable {
      */
     @SuppressWarnings("exports") // Applications do not need JSpecify.
     public <T extends @Nullable Object> TransactionResult<T> transact(Function<Transaction, T> function) {
-        return transactions.run(function);
+        return new Transactions(calls).run(function);
     }
 
     /**
@@ -398,7 +392,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException if the name is empty or contains a brace, or the TTL is out of range
      */
     public DistributedLock lock(String name, Duration timeToLive) {
-        return new LeaseQueue(runner, watches, freeLeaseIds, "lock", name, timeToLive);
+        return new LeaseQueue(calls, watches, freeLeaseIds, "lock", name, timeToLive);
     }
 
     /** Returns the election with this name and the {@linkplain Lease#DEFAULT_TTL default TTL}. No request is sent. */
@@ -408,7 +402,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Like {@link #lock(String, Duration)}, for an election. Its keys start with {@code election/{name}}. */
     public Election election(String name, Duration timeToLive) {
-        return new LeaseQueue(runner, watches, freeLeaseIds, "election", name, timeToLive);
+        return new LeaseQueue(calls, watches, freeLeaseIds, "election", name, timeToLive);
     }
 
     /**
@@ -419,7 +413,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for an invalid number of keys
      */
     public RecordsResult getRecords(List<Bytes> keys) {
-        return runner.call(ClientCalls.records(keys));
+        return calls.records(keys).run();
     }
 
     /**
@@ -436,7 +430,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for more commands or other kinds, and for {@code Lifetime.Keep}
      */
     public List<BulkResult> bulkWrite(List<Command> commands) {
-        return BulkWriter.write(runner, commands);
+        return BulkWriter.write(calls, commands);
     }
 
     /**
@@ -449,7 +443,7 @@ public final class QuorateClient implements AutoCloseable {
      * @throws IllegalArgumentException for {@code Lifetime.Keep}
      */
     public BulkResult putCollection(Bytes key, Iterable<Element> elements, Condition condition, Lifetime lifetime) {
-        return new CollectionUpload(runner, key, condition, lifetime).send(elements);
+        return new CollectionUpload(calls, key, condition, lifetime).send(elements);
     }
 
     /**
@@ -460,18 +454,18 @@ public final class QuorateClient implements AutoCloseable {
      * @param cursor empty for the first call
      */
     public DeletePrefixResult deletePrefix(Bytes prefix, Optional<String> cursor) {
-        return runner.call(ClientCalls.deletePrefix(prefix, cursor));
+        return calls.deletePrefix(prefix, cursor).run();
     }
 
     /** Lists the keys with a prefix in ascending order. No request is sent until iteration starts. */
     public Listing list(ListOptions options) {
-        runner.requireOpen();
+        calls.runner().requireOpen();
         return new Listing(options, this::page);
     }
 
     /** Fetches one page of a listing. */
     public PageResult page(ListOptions options) {
-        return runner.call(ClientCalls.page(options));
+        return calls.page(options).run();
     }
 
     /**
@@ -481,17 +475,17 @@ public final class QuorateClient implements AutoCloseable {
      * @param limit the maximum number of elements, 1 to 50,000; any other limit fails with {@code bad-request}
      */
     public ElementsResult elements(Bytes key, Optional<String> cursor, int limit) {
-        return runner.call(ClientCalls.elements(key, cursor, limit, false));
+        return calls.elements(key, cursor, limit, false).run();
     }
 
     /** As {@link #elements}, but a field with a TTL is an {@link Element.Kind#EXPIRING_FIELD}, so that a copy keeps the TTL. */
     public ElementsResult elementsWithTtls(Bytes key, Optional<String> cursor, int limit) {
-        return runner.call(ClientCalls.elements(key, cursor, limit, true));
+        return calls.elements(key, cursor, limit, true).run();
     }
 
     /** Counts the keys with a prefix. An empty prefix counts all keys of the database. */
     public CountResult count(Bytes prefix) {
-        return runner.call(ClientCalls.count(prefix));
+        return calls.count(prefix).run();
     }
 
     /** As {@link #count(Bytes)}. */
@@ -507,19 +501,47 @@ public final class QuorateClient implements AutoCloseable {
      * @throws WatchEndedException with {@code overloaded} if this client already has 256 watches
      */
     public Watch watch(WatchOptions options) {
-        return new Watch(watches.start(options, () -> {}));
+        return new Watch(watches.start(calls.scope(), options, () -> {}));
+    }
+
+    /**
+     * Reads the cluster's libraries of Redis functions, as the payload of FUNCTION DUMP; empty if there are none.
+     *
+     * @throws QuorateException if the request failed
+     */
+    public Optional<ReadResult.Found> functions() {
+        return calls.functions().orThrow();
+    }
+
+    /**
+     * Replaces the libraries with a payload of FUNCTION DUMP. Workers use them within a second.
+     *
+     * @param expected the revision that {@link #functions} has returned, or {@link Revision#NONE} if there were none
+     */
+    public WriteResult putFunctions(Bytes payload, Revision expected) {
+        return calls.putFunctions(payload, expected);
+    }
+
+    /**
+     * Returns the definitions of the search indexes as the cluster stores them, by the number of each of this view's databases that
+     * has some.
+     *
+     * @throws QuorateException if the request failed
+     */
+    public Map<Integer, Bytes> indexDefinitions() {
+        return calls.indexDefinitions();
     }
 
     /**
      * Closes all connections and watches. Calls in flight return immediately; a write that may have been accepted
-     * returns {@link WriteResult.Unknown}. Later calls throw {@link IllegalStateException}. Closing the view of a
-     * {@link #database} does nothing.
+     * returns {@link WriteResult.Unknown}. Later calls throw {@link IllegalStateException}. Closing a view does
+     * nothing.
      */
     @Override
     public void close() {
-        if (root.equals(this)) {
+        if (calls.scope().equals(Scope.DEFAULT)) {
             watches.close();
-            runner.close();
+            calls.runner().close();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import io.quorate.api.Limits;
 import io.quorate.client.call.CallRunner;
+import io.quorate.client.call.ClientCalls;
 import io.quorate.client.call.ClientSettings;
 import io.quorate.client.http.Address;
 import io.quorate.client.http.CaCertificates;
@@ -9,10 +10,11 @@ import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.HttpTransport;
 import io.quorate.client.http.JdkFeatures;
-import io.quorate.client.recipe.Transactions;
-import io.quorate.client.routing.FixedRouter;
+import io.quorate.client.protocol.Scope;
+import io.quorate.client.routing.KnownWorker;
 import io.quorate.client.routing.MapRouter;
 import io.quorate.client.routing.MapSource;
+import io.quorate.client.routing.RouteTable;
 import io.quorate.client.routing.Router;
 import io.quorate.client.stream.ClientWatches;
 import io.quorate.client.timing.CallTiming;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -249,12 +252,17 @@ public final class QuorateClientBuilder {
         CallTiming timing = new SystemTiming();
         HttpTransport transport =
                 new HttpTransport(connectTimeout, threads, ConnectionSecurity.of(tls, credentials, addresses));
+        RouteTable given = RouteTable.of(addresses.stream()
+                .map(address -> new KnownWorker(Optional.empty(), address, ""))
+                .toList());
         Router router = fixed
-                ? FixedRouter.of(addresses)
+                ? any -> given
                 : new MapRouter(
                         new MapSource(transport, timing, addresses, maxMapBytes, connectTimeout), timing, threads);
         CallRunner runner = new CallRunner(router, transport, timing, settings, threads);
         return new QuorateClient(
-                runner, new ClientWatches(router, transport, settings), new Transactions(runner, timing, settings));
+                new ClientCalls(runner, Scope.DEFAULT),
+                new ClientWatches(router, transport, settings),
+                new ConcurrentLinkedDeque<>());
     }
 }

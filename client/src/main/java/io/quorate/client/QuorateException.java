@@ -8,18 +8,14 @@ import io.quorate.api.Revision;
  * Unless it is an {@link OutcomeUnknown}, the operation has had no effect.
  */
 public sealed class QuorateException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
+    private static final long serialVersionUID = 2L;
 
-    private final String type;
-    private final boolean retryable;
-    private final String detail;
+    private final Refusal why;
 
     /** Creates the exception for an operation that has had no effect. */
     public QuorateException(Refusal why) {
         super(why.type() + ": " + why.detail());
-        this.type = why.type();
-        this.retryable = why.retryable();
-        this.detail = why.detail();
+        this.why = why;
     }
 
     /** Creates the exception for a failed condition. */
@@ -30,7 +26,7 @@ public sealed class QuorateException extends RuntimeException {
 
     /** Returns the error. */
     public Refusal why() {
-        return new Refusal(type, retryable, detail);
+        return why;
     }
 
     /** The write may have been applied, or may still be. It is not retryable: a new call could apply it twice. */

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.api.Problem;
+import java.io.Serializable;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param retryable whether the same request may succeed later
  * @param detail a human-readable description
  */
-public record Refusal(String type, boolean retryable, String detail) {
+public record Refusal(String type, boolean retryable, String detail) implements Serializable {
     /** The type used when no node could be reached. */
     public static final String UNREACHED = "unreached";
 

@@ -15,25 +15,21 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class WatchEndedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
+    private static final long serialVersionUID = 2L;
 
-    private final String type;
-    private final boolean retryable;
-    private final String detail;
+    private final Refusal why;
     private final @Nullable String position;
 
     /** @param position the position of the last event, or the starting position if there was no event */
     public WatchEndedException(Refusal why, Optional<String> position) {
         super(why.type() + ": " + why.detail());
-        this.type = why.type();
-        this.retryable = why.retryable();
-        this.detail = why.detail();
+        this.why = why;
         this.position = position.orElse(null);
     }
 
     /** Returns the error that ended the watch. */
     public Refusal why() {
-        return new Refusal(type, retryable, detail);
+        return why;
     }
 
     /** Returns the position of the last event, or the starting position if there was no event. */

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
-import io.quorate.client.AllDatabases.Item;
 import io.quorate.client.ScriptedWorker.Received;
 import io.quorate.client.http.WorkerReplies;
 import java.util.Iterator;
@@ -67,6 +67,38 @@ class DatabaseViewsTest {
         assertThat(w1.received()).extracting(Received::target).containsExactly("/kv/k2?db=1", "/kv/k2");
     }
 
+    /** A key is the digit of its database, and then its name. */
+    private record DigitFirst() implements KeyCodec {
+        @Override
+        public int database(Bytes key) {
+            return key.at(0) - '0';
+        }
+
+        @Override
+        public Bytes name(Bytes key) {
+            return key.slice(1, key.length());
+        }
+
+        @Override
+        public Bytes key(int database, Bytes name) {
+            return Bytes.utf8(database + name.asUtf8().orElseThrow());
+        }
+    }
+
+    @Test
+    void aViewOfAllDatabasesSendsEachKeyToItsLeaderAndWantsNoHint() {
+        QuorateClient all = client.allDatabases(new DigitFirst());
+        w1.then(ScriptedWorker.found("w1", "one"));
+        w2.then(ScriptedWorker.found("w2", "zero"));
+
+        assertThat(all.get("0" + KEY).text()).contains("zero");
+        assertThat(all.get("1" + KEY).text()).contains("one");
+
+        assertThat(w1.received().getFirst().target()).startsWith("/kv/k2?").endsWith("&db=1");
+        assertThat(w2.received().getFirst().target()).startsWith("/kv/k2?").endsWith("&db=0");
+        assertThat(w2.received().getFirst().header("Prefer")).isEqualTo("no-hint");
+    }
+
     @Test
     void onlyTheClientClosesItsViewsAndTheirWatches() {
         QuorateClient view = client.database(0);
@@ -84,7 +116,7 @@ class DatabaseViewsTest {
 
     @Test
     void aDatabaseHasANumberFrom0To255() {
-        assertThat(client.database(255)).isSameAs(client.database(0).database(255));
+        assertThatNoException().isThrownBy(() -> client.database(255));
         assertThatIllegalArgumentException().isThrownBy(() -> client.database(256));
         assertThatIllegalArgumentException().isThrownBy(() -> client.database(-1));
     }
@@ -154,20 +186,16 @@ class DatabaseViewsTest {
         w1.then(ScriptedWorker.with(200, Map.of(), "{\"items\":[{\"db\":3,\"key\":\"k\",\"revision\":\"1-1\"}]}"))
                 .then(ScriptedWorker.with(200, Map.of("Quorate-Revision", "1-2"), "{\"items\":[{},{}]}"))
                 .then(ScriptedWorker.stream(body -> body.write(HEARTBEAT + change)));
-        Command delete = new Command.Delete(Bytes.utf8("k"));
 
         try (QuorateClient fixed =
                 QuorateClient.builder().address(w1.address()).onlyTheseWorkers().build()) {
-            AllDatabases all = fixed.database(5).allDatabases();
-            assertThat(all.page(ListOptions.of("")).items())
-                    .extracting(Item::database)
-                    .containsExactly(3);
-            all.commit(List.of(new Item<>(0, delete), new Item<>(2, delete)), WriteOptions.defaults())
+            QuorateClient all = fixed.database(5).allDatabases(new DigitFirst());
+            assertThat(all.list(ListOptions.of(""))).extracting(ListedKey::key).containsExactly(Bytes.utf8("3k"));
+            all.commit(List.of(new Command.Delete(Bytes.utf8("0k")), new Command.Delete(Bytes.utf8("2k"))))
                     .orThrow();
-            Iterator<Item<WatchEvent>> events = all.watch(WatchOptions.of("")).iterator();
-            assertThat(List.of(events.next(), events.next()))
-                    .extracting(Item::database)
-                    .containsExactly(-1, 7);
+            Iterator<WatchEvent> events = all.watch(WatchOptions.of("")).iterator();
+            assertThat(events.next()).isEqualTo(new WatchEvent.Progress("p"));
+            assertThat(((WatchEvent.Change) events.next()).key()).isEqualTo(Bytes.utf8("7k"));
         }
 
         assertThat(w1.received())

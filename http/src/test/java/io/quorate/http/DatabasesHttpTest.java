@@ -245,7 +245,8 @@ class DatabasesHttpTest {
         String ofKey = "Key 'user:42' does not exist in database 16, but it does in database 0. Add db=0.";
         String ofPrefix = "No key in database 16 has the prefix 'user:', but some in database 0 do. Add db=0.";
 
-        assertThat(member("GET", "/kv/user:42", "detail")).isEqualTo(ofKey);
+        assertThat(member("GET", "/kv/user:42", "detail", "User-Agent: quorate-java"))
+                .isEqualTo(ofKey);
         assertThat(member("GET", "/collections/user:42", "detail")).isEqualTo(ofKey);
         assertThat(member("PATCH", "/kv/user:42?ttl=1s", "detail")).isEqualTo(ofKey);
         assertThat(sendBody(port, "POST", "/batch", "{\"items\":[{\"op\":\"get\",\"key\":\"user:42\"}]}", JSON)
@@ -259,12 +260,12 @@ class DatabasesHttpTest {
     }
 
     @Test
-    void thereIsNoHintForAChosenDatabaseOrForTheJavaClient() throws IOException {
+    void thereIsNoHintForAChosenDatabaseOrOnRequest() throws IOException {
         store(0, "user:42", "both");
         store(16, "both");
 
         assertThat(member("GET", "/kv/user:42?db=16", "detail")).isEqualTo("Key 'user:42' does not exist.");
-        assertThat(member("GET", "/kv/user:42", "detail", "User-Agent: quorate-java"))
+        assertThat(member("GET", "/kv/user:42", "detail", "Prefer: wait=1, no-hint"))
                 .doesNotContain("database");
         assertThat(worker.reads).hasSize(2);
         assertThat(member("GET", "/kv/nowhere", "detail")).doesNotContain("database");

@@ -1,7 +1,6 @@
 package io.quorate.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.PortBlock;
@@ -13,8 +12,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.client.AllDatabases;
-import io.quorate.client.AllDatabases.Item;
+import io.quorate.client.KeyCodec;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.QuorateClient;
@@ -22,7 +20,6 @@ import io.quorate.client.ReadResult;
 import io.quorate.client.Watch;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchOptions;
-import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
 import io.quorate.client.lock.Lease;
 import java.net.URI;
@@ -127,12 +124,9 @@ class DatabasesIT {
     @Test
     void transactionsAndLocksFollowTheDatabase() throws InterruptedException {
         first.update("visits", _ -> "7").orThrow();
-        client.allDatabases()
-                .commit(
-                        List.of(
-                                new Item<>(0, new Command.Add(Bytes.utf8("visits"), -2)),
-                                new Item<>(16, new Command.Add(Bytes.utf8("visits"), 2))),
-                        WriteOptions.defaults())
+        client.allDatabases(new Numbered())
+                .commit(List.of(
+                        new Command.Add(Bytes.utf8("0/visits"), -2), new Command.Add(Bytes.utf8("16/visits"), 2)))
                 .orThrow();
 
         assertThat(redis.get("visits")).isEqualTo("5");
@@ -191,40 +185,56 @@ class DatabasesIT {
     void aSnapshotOfAllDatabasesAlsoServesTheirCollections() {
         redis.rpush("jobs", "before");
         client.put(Bytes.utf8("jobs"), Value.json("sharded")).orThrow();
-        AllDatabases all = client.allDatabases();
+        QuorateClient all = client.allDatabases(new Numbered());
         ListOptions options = ListOptions.of("").withValues();
-        Optional<String> snapshot = all.page(options.from("snapshot")).cursor();
+        Optional<String> snapshot = all.page(options.from("snapshot")).orThrow().cursor();
         redis.rpush("jobs", "after");
         redis.set("later", "v");
 
-        List<Item<ListedKey>> listed =
-                all.page(options.from(snapshot.orElseThrow())).items();
+        List<ListedKey> listed =
+                all.page(options.from(snapshot.orElseThrow())).orThrow().items();
 
-        assertThat(listed)
-                .extracting(Item::database, each -> each.item().key().toString())
-                .containsExactly(tuple(16, "jobs"), tuple(0, "jobs"));
+        assertThat(listed).extracting(each -> each.key().toString()).containsExactly("16/jobs", "0/jobs");
         assertThat(first.elements(Bytes.utf8("jobs"), snapshot, 10)
                         .orThrow()
                         .orElseThrow()
                         .elements())
                 .hasSize(1);
-        assertThat(all.count().orThrow()).isEqualTo(3);
+        assertThat(all.count("").orThrow()).isEqualTo(3);
     }
 
     @Test
     void functionsAndIndexesHaveRoutesOfTheirOwn() {
-        AllDatabases all = client.allDatabases();
+        QuorateClient all = client.allDatabases(new Numbered());
         redis.functionLoad("#!lua name=one\nredis.register_function('one', function() return 1 end)");
         redis.sendCommand(() -> "FT.CREATE".getBytes(StandardCharsets.UTF_8), "books", "SCHEMA", "title", "TEXT");
-        ReadResult.Found found = all.functions().orThrow().orElseThrow();
+        ReadResult.Found found = all.functions().orElseThrow();
         Bytes dump = found.value().bytes();
 
         assertThat(dump.toArray()).isEqualTo(redis.functionDump());
         assertThat(all.putFunctions(dump, Revision.NONE)).isEqualTo(new WriteResult.ConditionFailed(found.revision()));
         assertThat(all.putFunctions(dump, found.revision()).orThrow().existed()).isTrue();
-        assertThat(all.indexDefinitions()).containsOnlyKeys(0).isEqualTo(all.indexDefinitions(0));
-        assertThat(all.count().orThrow()).isZero();
+        assertThat(all.indexDefinitions()).containsOnlyKeys(0).isEqualTo(first.indexDefinitions());
+        assertThat(all.count("").orThrow()).isZero();
         assertThat(http.send("w1", "GET", "/functions").status()).isEqualTo(200);
         assertThat(http.send("w1", "GET", "/indexes/definitions?db=1").text()).isEqualTo("{\"databases\":[]}");
+    }
+
+    /** A key is the number of its database, a slash, and its name. */
+    private record Numbered() implements KeyCodec {
+        @Override
+        public int database(Bytes key) {
+            return Integer.parseInt(key.toString().split("/", 2)[0]);
+        }
+
+        @Override
+        public Bytes name(Bytes key) {
+            return Bytes.utf8(key.toString().split("/", 2)[1]);
+        }
+
+        @Override
+        public Bytes key(int database, Bytes name) {
+            return Bytes.utf8(database + "/" + name);
+        }
     }
 }

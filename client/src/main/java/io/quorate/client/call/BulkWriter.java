@@ -6,6 +6,8 @@ import io.quorate.client.BulkResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.call.RetryableBulkWrite.Item;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.client.protocol.Scope;
+import io.quorate.client.routing.Router;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,27 +32,33 @@ public final class BulkWriter {
     private static final int MIN_GROUP = 16;
 
     private final CallRunner runner;
+    private final Scope scope;
     private final Queue<List<Item>> requests = new ConcurrentLinkedQueue<>();
     private volatile boolean interrupted = Thread.currentThread().isInterrupted();
-    private volatile Refusal lastFailure = Refusal.unreached(CallRunner.INTERRUPTED);
+    private volatile Refusal lastFailure = CallRunner.INTERRUPTED;
 
-    private BulkWriter(CallRunner runner) {
-        this.runner = runner;
+    private BulkWriter(ClientCalls calls) {
+        this.runner = calls.runner();
+        this.scope = calls.scope();
     }
 
-    public static List<BulkResult> write(CallRunner runner, List<Command> commands) {
-        runner.requireOpen();
+    public static List<BulkResult> write(ClientCalls calls, List<Command> commands) {
+        calls.runner().requireOpen();
         if (commands.size() > MAX_COMMANDS) {
             throw new IllegalArgumentException(
                     "a bulk write must have at most " + MAX_COMMANDS + " commands, not " + commands.size());
         }
-        List<Item> items = commands.stream().map(Item::new).toList();
-        new BulkWriter(runner).run(items);
+        List<Item> items = commands.stream()
+                .map(command -> new Item(calls.scope(), command))
+                .toList();
+        new BulkWriter(calls).run(items);
         return items.stream().map(item -> item.result).toList();
     }
 
     private void run(List<Item> items) {
-        groups(items).forEach(this::enqueue);
+        if (!items.isEmpty()) {
+            groups(items).forEach(this::enqueue);
+        }
         CompletableFuture<?>[] senders = new CompletableFuture<?>[Math.min(MAX_SENDERS, requests.size())];
         for (int i = 0; i < senders.length; i++) {
             senders[i] = CompletableFuture.runAsync(this::drain, runner.executor());
@@ -69,13 +77,17 @@ public final class BulkWriter {
     }
 
     private List<List<Item>> groups(List<Item> items) {
-        if (items.isEmpty() || runner.partition(items.get(0).key).isEmpty()) {
+        Router.Routes routes;
+        try {
+            routes = runner.router.routes(runner.deadline());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             return List.of(items);
         }
         Map<Integer, List<Item>> byPartition = new LinkedHashMap<>();
         for (Item item : items) {
             byPartition
-                    .computeIfAbsent(runner.partition(item.key).orElse(0), any -> new ArrayList<>())
+                    .computeIfAbsent(routes.partition(item.key).orElse(0), any -> new ArrayList<>())
                     .add(item);
         }
         List<List<Item>> groups = new ArrayList<>();
@@ -121,8 +133,9 @@ public final class BulkWriter {
      * request is split in half until that item is isolated.
      */
     private boolean send(List<Item> items) {
-        Optional<Refusal> failure =
-                runner.run(new RoutedCall<>(items.get(0).key, new RetryableBulkWrite(items), Optional.empty()));
+        Optional<Refusal> failure = new RoutedCall<>(
+                        runner, items.get(0).key, new RetryableBulkWrite(scope, items), Optional.empty())
+                .runEvenIfClosed();
         failure.ifPresent(why -> lastFailure = why);
         if (items.size() == 1 || !items.stream().allMatch(BulkWriter::isInvalid)) {
             return failure.isEmpty();

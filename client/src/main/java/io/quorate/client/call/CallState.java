@@ -15,6 +15,9 @@ class CallState<T> {
 
     @Nullable Refusal last;
 
+    /** Whether further attempts cannot change the result. For a write, the cluster then has an idempotency record. */
+    boolean isSettled;
+
     /** @param failed creates the result of a call that has changed nothing */
     CallState(Function<Refusal, T> failed) {
         this.failed = failed;
@@ -61,12 +64,6 @@ class CallState<T> {
     Optional<T> onRejected(Refusal why) {
         last = why;
         return why.retryable() ? Optional.empty() : Optional.of(finalResult());
-    }
-
-    /** Records an error after which the call is always retried. */
-    Optional<T> retry(Refusal why) {
-        last = why;
-        return Optional.empty();
     }
 
     /** Returns the result when there are no more attempts. */

@@ -7,7 +7,6 @@ import io.quorate.api.Consistency;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
-import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
@@ -18,7 +17,6 @@ import io.quorate.client.CountResult;
 import io.quorate.client.DeletePrefixResult;
 import io.quorate.client.ElementsResult;
 import io.quorate.client.ListOptions;
-import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.client.QuorateException;
 import io.quorate.client.ReadOptions;
@@ -28,13 +26,14 @@ import io.quorate.client.Refusal;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
 import io.quorate.client.call.RetryableRead.Kind;
-import io.quorate.client.http.Header;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ReadReplies;
+import io.quorate.client.protocol.Scope;
 import io.quorate.client.protocol.SessionHeader;
+import io.quorate.client.protocol.Target;
 import io.quorate.client.protocol.WriteReplies;
 import io.quorate.client.protocol.WriteReply;
 import io.quorate.client.transaction.CommitResult;
@@ -43,255 +42,236 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Validates arguments and builds the calls of both the blocking and the asynchronous client. */
-public final class ClientCalls {
+/** Validates arguments and builds the calls of both the blocking and the asynchronous client, for the keys of one scope. */
+public record ClientCalls(CallRunner runner, Scope scope) {
     /** The length of the suffix that an item adds to its batch's idempotency key: {@code #} and three digits. */
     private static final int ITEM_SUFFIX_CHARS = 4;
 
     private static final int MAX_PREFIX_BYTES = 4_096;
 
-    private ClientCalls() {}
-
-    public static RoutedCall<ReadResult> read(Bytes key, ReadOptions options) {
-        Retryable<ReadResult> call = new RetryableRead<>(
-                KeyRequests.read(key, options),
-                options.consistency() == Consistency.LINEARIZABLE ? Kind.LINEARIZABLE : Kind.ANY_REPLICA,
-                ReadReplies::single,
-                ReadResult.NotServed::new);
-        return new RoutedCall<>(key, call, validateKey(key));
+    <T> RoutedCall<T> ofKey(Target key, ClientCall<T> call) {
+        return new RoutedCall<>(runner, key, call, tooLong("key", key.name(), Limits.MAX_KEY_BYTES));
     }
 
-    public static RoutedCall<PageResult> page(ListOptions options) {
-        Retryable<PageResult> call = new RetryablePage<>(
-                options, response -> ReadReplies.page(response, options.from()), PageResult.NotServed::new);
-        return new RoutedCall<>(routeOf(options.prefix()), call, validatePrefix(options.prefix()));
+    private <T> RoutedCall<T> ofPrefix(Bytes prefix, ClientCall<T> call) {
+        return new RoutedCall<>(runner, scope.ofPrefix(prefix), call, tooLong("prefix", prefix, MAX_PREFIX_BYTES));
     }
 
-    public static <I, P> RoutedCall<P> pageOfAll(
-            ListOptions options,
-            BiFunction<Integer, ListedKey, I> item,
-            BiFunction<List<I>, Optional<String>, P> page) {
-        return atAnyWorker(new RetryablePage<>(
-                options, response -> ReadReplies.pageOfAll(response, options.from(), item, page), ClientCalls::fail));
+    public RoutedCall<ReadResult> read(Bytes key, ReadOptions options) {
+        Target target = scope.target(key);
+        Kind kind = options.consistency() == Consistency.LINEARIZABLE ? Kind.LINEARIZABLE : Kind.ANY_REPLICA;
+        WireRequest request = KeyRequests.read(target, options);
+        return ofKey(target, new RetryableRead<>(request, kind, ReadReplies::single, ReadResult.NotServed::new));
     }
 
-    /** Any key serves. With the database, a worker responds only once it knows their numbers. */
-    public static RoutedCall<Integer> shardedDatabase() {
-        return read("/map?key=k&db=0", ReadReplies::shardedDatabase, ClientCalls::fail);
-    }
-
-    public static RoutedCall<Map<Integer, Bytes>> indexDefinitions() {
-        return read("/indexes/definitions", ReadReplies::indexDefinitions, ClientCalls::fail);
-    }
-
-    public static RoutedCall<ReadResult> functions() {
-        return read("/functions", ReadReplies::single, ReadResult.NotServed::new);
-    }
-
-    public static RoutedCall<WriteResult> putFunctions(Bytes payload, Revision expected) {
-        return atAnyWorker(RetryableWrite.of(KeyRequests.putFunctions(payload, expected), randomKey()));
-    }
-
-    private static <T> RoutedCall<T> read(
-            String target, Function<WireReply.Response, Optional<T>> reader, Function<Refusal, T> notServed) {
-        return atAnyWorker(new RetryableRead<>(WireRequest.get(target), Kind.LINEARIZABLE, reader, notServed));
-    }
-
-    private static <T> RoutedCall<T> atAnyWorker(ClientCall<T> call) {
-        return new RoutedCall<>(routeOf(Bytes.EMPTY), call, Optional.empty());
-    }
-
-    @SuppressWarnings("TypeParameterUnusedInFormals") // It never returns.
-    private static <T> T fail(Refusal why) {
-        throw new QuorateException(why);
-    }
-
-    public static RoutedCall<ElementsResult> elements(Bytes key, Optional<String> cursor, int limit, boolean withTtls) {
+    public RoutedCall<ElementsResult> elements(Bytes key, Optional<String> cursor, int limit, boolean withTtls) {
+        Target target = scope.target(key);
         Retryable<ElementsResult> call = new RetryableRead<>(
-                KeyRequests.elements(key, cursor, limit),
+                KeyRequests.elements(target, cursor, limit),
                 Kind.ELEMENTS,
                 response -> ReadReplies.elements(response, withTtls),
                 ElementsResult.NotServed::new);
-        return new RoutedCall<>(key, call, validateKey(key));
+        return ofKey(target, call);
     }
 
-    public static RoutedCall<RecordsResult> records(List<Bytes> keys) {
-        List<BatchItem> items =
-                keys.stream().<BatchItem>map(BatchItem.Read::new).toList();
-        requireSize(items);
-        WireRequest request = BatchRequests.batch(items, List.of(), false);
-        Retryable<RecordsResult> call = new RetryableRead<>(
-                request,
-                Kind.LINEARIZABLE,
-                response -> ReadReplies.records(response, items.size()),
-                RecordsResult.NotServed::new);
-        return new RoutedCall<>(keys.get(0), call, validate(items, request));
+    public RoutedCall<PageResult> page(ListOptions options) {
+        return ofPrefix(options.prefix(), new RetryablePage(scope, options));
     }
 
-    public static RoutedCall<DeletePrefixResult> deletePrefix(Bytes prefix, Optional<String> cursor) {
-        return new RoutedCall<>(
-                routeOf(prefix),
-                new RetryablePrefixDelete(KeyRequests.deletePrefix(prefix, cursor)),
-                validatePrefix(prefix));
+    public RoutedCall<DeletePrefixResult> deletePrefix(Bytes prefix, Optional<String> cursor) {
+        return ofPrefix(prefix, new RetryablePrefixDelete(scope.select(KeyRequests.deletePrefix(prefix, cursor))));
     }
 
-    public static RoutedCall<CountResult> count(Bytes prefix) {
-        Retryable<CountResult> call = new RetryableRead<>(
-                KeyRequests.count(prefix), Kind.LONG_RUNNING, ReadReplies::count, CountResult.NotServed::new);
-        return new RoutedCall<>(routeOf(prefix), call, validatePrefix(prefix));
+    public RoutedCall<CountResult> count(Bytes prefix) {
+        WireRequest request = scope.select(KeyRequests.count(prefix));
+        return ofPrefix(
+                prefix,
+                new RetryableRead<>(request, Kind.LONG_RUNNING, ReadReplies::count, CountResult.NotServed::new));
+    }
+
+    /** Any key serves. With the database, a worker responds only once it knows their numbers. */
+    public int shardedDatabase() {
+        return readOrThrow(WireRequest.of("GET", "/map?key=k&db=0"), ReadReplies::shardedDatabase);
+    }
+
+    public Map<Integer, Bytes> indexDefinitions() {
+        return readOrThrow(scope.select(WireRequest.of("GET", "/indexes/definitions")), ReadReplies::indexDefinitions);
+    }
+
+    public ReadResult functions() {
+        return readOrThrow(WireRequest.of("GET", "/functions"), ReadReplies::single);
+    }
+
+    private <T> T readOrThrow(WireRequest request, Function<WireReply.Response, Optional<T>> reader) {
+        Retryable<T> call = new RetryableRead<>(request, Kind.LINEARIZABLE, reader, why -> {
+            throw new QuorateException(why);
+        });
+        return ofPrefix(Bytes.EMPTY, call).run();
+    }
+
+    public WriteResult putFunctions(Bytes payload, Revision expected) {
+        PreparedWrite<WriteResult> write = PreparedWrite.single(KeyRequests.putFunctions(payload, expected));
+        return ofPrefix(Bytes.EMPTY, new RetryableWrite<>(write, randomKey())).run();
+    }
+
+    public RoutedCall<WriteResult> write(Command command, WriteOptions options) {
+        Target key = scope.target(command.key());
+        return ofKey(key, identified(PreparedWrite.single(KeyRequests.write(key, command, options)), options));
+    }
+
+    public RoutedCall<WriteResult> write(Command command, WriteResult.Unknown earlier) {
+        Target key = scope.target(command.key());
+        PreparedWrite<WriteResult> write =
+                PreparedWrite.single(KeyRequests.write(key, command, WriteOptions.defaults()));
+        return ofKey(key, new RetryableWrite<>(write, earlier.idempotencyKey()).resent());
+    }
+
+    /** Without an idempotency key, the write runs in a session. */
+    private static <T> ClientCall<T> identified(PreparedWrite<T> write, WriteOptions options) {
+        return options.idempotencyKey()
+                .<ClientCall<T>>map(writeId -> identified(write, writeId))
+                .orElse(write);
     }
 
     /** A session header can only come from an unknown outcome, so such a write has been sent before. */
-    private static ClientCall<WriteResult> idempotent(WireRequest request, String writeId) {
+    private static <T> RetryableWrite<T> identified(PreparedWrite<T> write, String writeId) {
         requireIdempotencyKey(writeId, IdempotencyKey.MAX_CHARS);
-        RetryableWrite<WriteResult> write = RetryableWrite.of(request, writeId);
-        return SessionHeader.matches(writeId) ? write.resent() : write;
+        RetryableWrite<T> call = new RetryableWrite<>(write, writeId);
+        return SessionHeader.matches(writeId) ? call.resent() : call;
     }
 
-    public static RoutedCall<WriteResult> write(Command command, WriteResult.Unknown earlier) {
-        Retryable<WriteResult> call = RetryableWrite.of(KeyRequests.write(command), earlier.idempotencyKey())
-                .resent();
-        return new RoutedCall<>(command.key(), call, validateKey(command.key()));
+    public RoutedCall<RecordsResult> records(List<Bytes> keys) {
+        int size = keys.size();
+        return ofBatch(
+                keys.stream().<BatchItem>map(BatchItem.Read::new).toList(),
+                false,
+                request -> new RetryableRead<>(
+                        request,
+                        Kind.LINEARIZABLE,
+                        response -> ReadReplies.records(response, size),
+                        RecordsResult.NotServed::new));
     }
 
-    public static RoutedCall<WriteResult> write(Command command, WriteOptions options) {
-        WireRequest request = KeyRequests.write(command, options);
-        ClientCall<WriteResult> call = options.idempotencyKey()
-                .map(writeId -> idempotent(request, writeId))
-                .orElseGet(() -> SessionWrites.Write.of(request));
-        return new RoutedCall<>(command.key(), call, validateKey(command.key()));
-    }
-
-    public static RoutedCall<List<BatchItemResult>> batch(List<BatchItem> items) {
-        return batch(items, randomKey());
-    }
-
-    public static RoutedCall<List<BatchItemResult>> batch(List<BatchItem> items, String idempotencyKey) {
-        return batch(items, List.of(), idempotencyKey);
-    }
-
-    /** @param databases that of each item; empty if they are in the database of the call */
-    public static RoutedCall<List<BatchItemResult>> batch(
-            List<BatchItem> given, List<Integer> databases, String idempotencyKey) {
+    public RoutedCall<List<BatchItemResult>> batch(List<BatchItem> items, String idempotencyKey) {
         requireIdempotencyKey(idempotencyKey, IdempotencyKey.MAX_CHARS - ITEM_SUFFIX_CHARS);
-        List<BatchItem> items = List.copyOf(given);
-        requireSize(items);
-        if (items.stream().anyMatch(ClientCalls::isGet)) {
+        if (items.stream()
+                .anyMatch(item -> item instanceof BatchItem.Write write && write.command() instanceof Command.Get)) {
             throw new IllegalArgumentException("use BatchItem.Read for reads in a batch that is not atomic");
         }
-        WireRequest request = BatchRequests.batch(sendable(items), databases, false)
-                .withHeader(Header.IDEMPOTENCY_KEY, idempotencyKey);
-        Retryable<List<BatchItemResult>> call =
-                new RetryableBatch(request, items, idempotencyKey, System::currentTimeMillis);
-        return new RoutedCall<>(items.get(0).key(), call, validate(items, request));
+        return ofBatch(
+                items, false, request -> new RetryableBatch(request, items, idempotencyKey, System::currentTimeMillis));
     }
 
-    private static boolean isGet(BatchItem item) {
-        return item instanceof BatchItem.Write write && write.command() instanceof Command.Get;
-    }
-
-    public static RoutedCall<AtomicResult> atomicBatch(List<Command> commands, WriteOptions options) {
-        requireAtomic(options);
-        String writeId = options.idempotencyKey().orElseGet(ClientCalls::randomKey);
-        return atomic(commands, writeId, options.acks(), /* resent= */ false);
-    }
-
-    public static RoutedCall<AtomicResult> atomicBatch(List<Command> commands, AtomicResult.Unknown earlier) {
-        return atomic(commands, earlier.idempotencyKey(), WriteRequest.AS_THE_CLUSTER, /* resent= */ true);
-    }
-
-    private static RoutedCall<AtomicResult> atomic(
-            List<Command> given, String idempotencyKey, int acks, boolean resent) {
+    public RoutedCall<AtomicResult> atomicBatch(List<Command> given, WriteOptions options) {
         List<Command> commands = List.copyOf(given);
-        List<BatchItem> items =
-                commands.stream().<BatchItem>map(BatchItem.Write::new).toList();
-        requireSize(items);
-        WireRequest request =
-                BatchRequests.batch(sendable(items), true, idempotencyKey).withAcks(acks);
-        RetryableWrite<AtomicResult> write = RetryableWrite.atomic(request, commands, idempotencyKey);
-        return new RoutedCall<>(
-                items.get(0).key(),
-                resent ? write.resent() : new SinglePartitionBatch(write, commands),
-                validate(items, request));
-    }
-
-    private static void requireAtomic(WriteOptions options) {
-        if (options.explain()) {
-            throw new IllegalArgumentException("an atomic batch cannot be explained");
-        }
-        options.idempotencyKey().ifPresent(key -> requireIdempotencyKey(key, IdempotencyKey.MAX_CHARS));
-    }
-
-    public static RoutedCall<CommitResult> commit(List<Command> commands, WriteOptions options) {
-        return commit(commands, List.of(), options);
-    }
-
-    /** @param databases that of each command; empty if they are in the database of the call */
-    public static RoutedCall<CommitResult> commit(
-            List<Command> commands, List<Integer> databases, WriteOptions options) {
-        requireAtomic(options);
-        return commit(
+        List<Target> keys =
+                commands.stream().map(command -> scope.target(command.key())).toList();
+        String writeId = options.idempotencyKey().orElseGet(ClientCalls::randomKey);
+        return ofAtomic(
                 commands,
-                databases,
                 options,
-                options.idempotencyKey().filter(SessionHeader::matches).isPresent());
+                request -> new SinglePartitionBatch(identified(atomic(request, commands), writeId), keys));
     }
 
-    public static RoutedCall<CommitResult> commit(List<Command> commands, CommitResult.Unknown earlier) {
-        return commit(
+    public RoutedCall<AtomicResult> atomicBatch(List<Command> given, AtomicResult.Unknown earlier) {
+        List<Command> commands = List.copyOf(given);
+        return ofAtomic(
                 commands,
-                List.of(),
-                WriteOptions.defaults().idempotencyKey(earlier.idempotencyKey()),
-                /* resent= */ true);
+                WriteOptions.defaults(),
+                request -> new RetryableWrite<>(atomic(request, commands), earlier.idempotencyKey()).resent());
+    }
+
+    private static PreparedWrite<AtomicResult> atomic(WireRequest request, List<Command> commands) {
+        return new PreparedWrite<>(
+                request,
+                response -> WriteReplies.atomic(commands, System.currentTimeMillis(), response),
+                AtomicResult.NotApplied::new,
+                AtomicResult.Unknown::new);
     }
 
     /** A batch that only reads is retried like a read, so the cluster records nothing for it. */
-    private static RoutedCall<CommitResult> commit(
-            List<Command> given, List<Integer> databases, WriteOptions options, boolean resent) {
+    public RoutedCall<CommitResult> commit(List<Command> given, WriteOptions options) {
         List<Command> commands = List.copyOf(given);
+        boolean isRead =
+                options.idempotencyKey().isEmpty() && commands.stream().allMatch(Command.Get.class::isInstance);
+        return ofAtomic(
+                commands,
+                options,
+                request -> isRead
+                        ? new RetryableRead<>(
+                                request,
+                                Kind.LINEARIZABLE,
+                                response -> snapshot(commands, response),
+                                CommitResult.NotApplied::new)
+                        : identified(commit(request, commands), options));
+    }
+
+    public RoutedCall<CommitResult> commit(List<Command> given, CommitResult.Unknown earlier) {
+        List<Command> commands = List.copyOf(given);
+        return ofAtomic(
+                commands,
+                WriteOptions.defaults(),
+                request -> new RetryableWrite<>(commit(request, commands), earlier.idempotencyKey()).resent());
+    }
+
+    private static PreparedWrite<CommitResult> commit(WireRequest request, List<Command> commands) {
+        return new PreparedWrite<>(
+                request,
+                response -> WriteReplies.commit(commands, System.currentTimeMillis(), response),
+                CommitResult.NotApplied::new,
+                CommitResult.Unknown::new);
+    }
+
+    private <T> RoutedCall<T> ofAtomic(
+            List<Command> commands, WriteOptions options, Function<WireRequest, ClientCall<T>> call) {
+        if (options.explain()) {
+            throw new IllegalArgumentException("an atomic batch cannot be explained");
+        }
         List<BatchItem> items =
                 commands.stream().<BatchItem>map(BatchItem.Write::new).toList();
-        requireSize(items);
-        WireRequest request =
-                BatchRequests.batch(sendable(items), databases, true).withAcks(options.acks());
-        ClientCall<CommitResult> call;
-        if (options.idempotencyKey().isPresent()) {
-            RetryableWrite<CommitResult> write = RetryableWrite.commit(
-                    request, commands, options.idempotencyKey().get());
-            call = resent ? write.resent() : write;
-        } else if (items.stream().allMatch(ClientCalls::isGet)) {
-            call = new RetryableRead<>(
-                    request, Kind.LINEARIZABLE, response -> snapshot(commands, response), CommitResult.NotApplied::new);
-        } else {
-            call = new SessionWrites.Write<>(
-                    id -> RetryableWrite.commit(request, commands, id),
-                    CommitResult.NotApplied::new,
-                    ClientCalls::outcome);
+        return ofBatch(items, true, request -> call.apply(request.withAcks(options.acks())));
+    }
+
+    private <T> RoutedCall<T> ofBatch(
+            List<BatchItem> items, boolean atomic, Function<WireRequest, ClientCall<T>> call) {
+        if (items.isEmpty() || items.size() > WriteRequest.MAX_COMMANDS) {
+            throw new IllegalArgumentException(
+                    "a batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + items.size());
         }
-        return new RoutedCall<>(items.get(0).key(), call, validate(items, request));
+        // Items that are certain to be too large are not encoded.
+        boolean mayFit = !BatchRequests.exceedsBodyLimit(items);
+        Stream<String> encoded =
+                items.stream().filter(any -> mayFit).map(item -> BatchRequests.item(scope, item, false));
+        WireRequest request = BatchRequests.batch(scope, encoded, atomic);
+        boolean fits = mayFit && request.body().orElseThrow().length() <= BatchRequests.MAX_BODY_BYTES;
+        return new RoutedCall<>(runner, scope.target(items.get(0).key()), call.apply(request), validate(items, fits));
+    }
+
+    private Optional<Refusal> validate(List<BatchItem> items, boolean fits) {
+        for (int number = 0; number < items.size(); number++) {
+            Optional<Refusal> why =
+                    tooLong("key", scope.target(items.get(number).key()).name(), Limits.MAX_KEY_BYTES);
+            if (why.isPresent()) {
+                return Optional.of(Refusal.of(
+                        Problem.KEY_TOO_LARGE,
+                        "Item " + number + ": " + why.get().detail() + " Nothing was written."));
+            }
+        }
+        String tooLarge = "The batch exceeds this client's limit of " + BatchRequests.MAX_BODY_BYTES
+                + " bytes. Nothing was written.";
+        return fits ? Optional.empty() : Optional.of(Refusal.of(Problem.VALUE_TOO_LARGE, tooLarge));
+    }
+
+    public static String randomKey() {
+        return UUID.randomUUID().toString();
     }
 
     private static Optional<CommitResult> snapshot(List<Command> commands, WireReply.Response response) {
         WriteReply<CommitResult> reply = WriteReplies.commit(commands, System.currentTimeMillis(), response);
         return reply instanceof WriteReply.Final<CommitResult> done ? Optional.of(done.result()) : Optional.empty();
-    }
-
-    /** A session only distinguishes unknown outcomes, rejections, and outcomes that the cluster has recorded. */
-    private static WriteResult outcome(CommitResult result) {
-        if (result instanceof CommitResult.Unknown unknown) {
-            return new WriteResult.Unknown(unknown.idempotencyKey(), unknown.detail());
-        }
-        return result instanceof CommitResult.NotApplied refused
-                ? new WriteResult.NotApplied(refused.why())
-                : new WriteResult.ConditionFailed(Revision.NONE);
-    }
-
-    /** Omits the items if they are too large to send; {@link #validate} then rejects the call. */
-    private static List<BatchItem> sendable(List<BatchItem> items) {
-        return BatchRequests.exceedsBodyLimit(items) ? List.of() : items;
     }
 
     public static Command expire(Bytes key, Duration timeToLive) {
@@ -302,19 +282,6 @@ public final class ClientCalls {
         return new Command.Retime(key, Lifetime.FOREVER, Condition.ALWAYS);
     }
 
-    /**
-     * Returns the routing key for a prefix. Any worker can serve a request that spans partitions, so a random key
-     * spreads the load.
-     */
-    public static Bytes routeOf(Bytes prefix) {
-        boolean singlePartition = Partitioning.hasHashTag(prefix);
-        return singlePartition ? prefix : Bytes.utf8(randomKey());
-    }
-
-    public static String randomKey() {
-        return UUID.randomUUID().toString();
-    }
-
     private static void requireIdempotencyKey(String idempotencyKey, int maxChars) {
         boolean valid = !idempotencyKey.isBlank()
                 && idempotencyKey.length() <= maxChars
@@ -323,42 +290,6 @@ public final class ClientCalls {
             throw new IllegalArgumentException("an idempotency key must have 1 to " + maxChars
                     + " printable ASCII characters, and must not be blank");
         }
-    }
-
-    private static void requireSize(List<BatchItem> items) {
-        if (items.isEmpty() || items.size() > WriteRequest.MAX_COMMANDS) {
-            throw new IllegalArgumentException(
-                    "a batch must have 1 to " + WriteRequest.MAX_COMMANDS + " items, not " + items.size());
-        }
-    }
-
-    private static Optional<Refusal> validate(List<BatchItem> items, WireRequest request) {
-        for (int number = 0; number < items.size(); number++) {
-            Optional<Refusal> invalidKey = validateKey(items.get(number).key());
-            if (invalidKey.isPresent()) {
-                Refusal why = invalidKey.get();
-                return Optional.of(new Refusal(
-                        why.type(), why.retryable(), "Item " + number + ": " + why.detail() + " Nothing was written."));
-            }
-        }
-        boolean tooLong = BatchRequests.exceedsBodyLimit(items)
-                || request.body()
-                        .filter(body -> body.length() > BatchRequests.MAX_BODY_BYTES)
-                        .isPresent();
-        return tooLong
-                ? Optional.of(Refusal.of(
-                        Problem.VALUE_TOO_LARGE,
-                        "The batch exceeds this client's limit of " + BatchRequests.MAX_BODY_BYTES
-                                + " bytes. Nothing was written."))
-                : Optional.empty();
-    }
-
-    static Optional<Refusal> validateKey(Bytes key) {
-        return tooLong("key", key, Limits.MAX_KEY_BYTES);
-    }
-
-    private static Optional<Refusal> validatePrefix(Bytes prefix) {
-        return tooLong("prefix", prefix, MAX_PREFIX_BYTES);
     }
 
     private static Optional<Refusal> tooLong(String what, Bytes bytes, int limit) {

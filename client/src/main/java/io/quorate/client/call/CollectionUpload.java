@@ -12,6 +12,7 @@ import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.client.protocol.Target;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Iterator;
@@ -31,17 +32,17 @@ public final class CollectionUpload {
     /** An upload is restarted if the cluster no longer has it, as when the response to its last part was lost. */
     private static final int MAX_UPLOADS = 3;
 
-    private final CallRunner runner;
-    private final Bytes key;
+    private final ClientCalls calls;
+    private final Target key;
     private final Condition condition;
     private final Lifetime lifetime;
 
     /** Whether a last part may have been applied. */
     private boolean isInDoubt;
 
-    public CollectionUpload(CallRunner runner, Bytes key, Condition condition, Lifetime lifetime) {
-        this.runner = runner;
-        this.key = key;
+    public CollectionUpload(ClientCalls calls, Bytes key, Condition condition, Lifetime lifetime) {
+        this.calls = calls;
+        this.key = calls.scope().target(key);
         this.condition = condition;
         this.lifetime = lifetime;
     }
@@ -82,7 +83,7 @@ public final class CollectionUpload {
                             .withParameter("part", Integer.toString(number))
                             .withParameter("more", Boolean.toString(!isLast)),
                     isLast);
-            BulkResult result = runner.call(new RoutedCall<>(key, part, ClientCalls.validateKey(key)));
+            BulkResult result = calls.ofKey(key, part).run();
             if (failedWith(result, Problem.VALUE_TOO_LARGE) && elements.size() > 1 && !part.mayBeApplied) {
                 limit = elements.size() / 2;
             } else if (isLast || !(result instanceof BulkResult.Applied)) {
@@ -122,7 +123,8 @@ public final class CollectionUpload {
             if (!ProblemBody.isNotApplied(reply)) {
                 mayBeApplied = true;
                 isInDoubt |= isLast;
-                return retry(why);
+                last = why;
+                return Optional.empty();
             }
             if (why.is(Problem.CONDITION_FAILED)) {
                 return Optional.of(new BulkResult.ConditionFailed(isInDoubt));

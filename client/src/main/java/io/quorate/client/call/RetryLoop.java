@@ -9,10 +9,11 @@ import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.client.protocol.Target;
 import io.quorate.client.routing.KnownWorker;
 import io.quorate.client.routing.Rotation;
+import io.quorate.client.routing.RouteTable;
 import io.quorate.client.routing.Router;
-import io.quorate.client.routing.Router.Candidates;
 import io.quorate.client.timing.Backoff;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
@@ -34,35 +35,17 @@ final class RetryLoop {
     private final CallTiming timing;
     private final ClientSettings settings;
     private final AtomicInteger roundRobin = new AtomicInteger();
-    private final AtomicBoolean everReached;
-    private final int database;
+    private final AtomicBoolean everReached = new AtomicBoolean();
 
     RetryLoop(Router router, Transport transport, CallTiming timing, ClientSettings settings) {
-        this(router, transport, timing, settings, new AtomicBoolean(), WireRequest.DEFAULT_DATABASE);
-    }
-
-    private RetryLoop(
-            Router router,
-            Transport transport,
-            CallTiming timing,
-            ClientSettings settings,
-            AtomicBoolean everReached,
-            int database) {
-        this.everReached = everReached;
-        this.database = database;
         this.router = router;
         this.transport = transport;
         this.timing = timing;
         this.settings = settings;
     }
 
-    /** Returns a loop whose requests select a database. */
-    RetryLoop in(int other) {
-        return new RetryLoop(router.in(other), transport, timing, settings, everReached, other);
-    }
-
     /** Returns the result. An interrupt stops the retries, and the interrupt status stays set. */
-    <T> T run(Bytes key, Retryable<T> call, Deadline deadline) {
+    <T> T run(Target key, Retryable<T> call, Deadline deadline) {
         try {
             return attempt(key, call, deadline);
         } catch (InterruptedException e) {
@@ -71,7 +54,7 @@ final class RetryLoop {
         }
     }
 
-    private <T> T attempt(Bytes key, Retryable<T> call, Deadline initial) throws InterruptedException {
+    private <T> T attempt(Target key, Retryable<T> call, Deadline initial) throws InterruptedException {
         Deadline deadline = initial;
         Rotation rotation = new Rotation();
         int offset = call.isForAnyReplica() ? roundRobin.getAndIncrement() : 0;
@@ -80,14 +63,14 @@ final class RetryLoop {
             List<KnownWorker> workers = List.of();
             boolean mayRecover = everReached.get();
             WireReply reply;
-            Candidates candidates = router.candidates(key, deadline);
-            if (candidates instanceof Candidates.None none) {
+            Router.Routes routes = router.routes(deadline);
+            if (routes instanceof Router.Unavailable none) {
                 reply = new WireReply.NotSent(none.detail());
                 mayRecover |= none.mayRecover();
             } else {
-                workers = ((Candidates.Known) candidates)
-                        .rotated(offset, call.isForAnyReplica() ? settings.region() : "");
-                WireRequest request = call.request().inDatabase(database);
+                workers =
+                        ((RouteTable) routes).candidates(key, offset, call.isForAnyReplica() ? settings.region() : "");
+                WireRequest request = call.request();
                 if (isLarge(request)) {
                     deadline = Deadline.in(settings.largeValueExtension(), initial.atNanos());
                 }

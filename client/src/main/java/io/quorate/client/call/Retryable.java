@@ -1,8 +1,8 @@
 package io.quorate.client.call;
 
-import io.quorate.api.Bytes;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
+import io.quorate.client.protocol.Target;
 import io.quorate.client.timing.Deadline;
 import java.util.Optional;
 
@@ -23,8 +23,8 @@ interface Retryable<T> extends ClientCall<T> {
     T finalResult();
 
     @Override
-    default T run(Context context, Bytes key, Deadline deadline) {
-        return context.retryLoop().run(key, this, deadline);
+    default T run(CallRunner runner, Target key, Deadline deadline) {
+        return runner.retryLoop.run(key, this, deadline);
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.quorate.client.call;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.client.BatchItem;
 import io.quorate.client.BulkResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteResult;
@@ -10,6 +10,8 @@ import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
 import io.quorate.client.protocol.BatchRequests;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.client.protocol.Scope;
+import io.quorate.client.protocol.Target;
 import io.quorate.client.protocol.WriteReplies;
 import io.quorate.client.protocol.WriteReply;
 import java.util.ArrayList;
@@ -23,18 +25,22 @@ import java.util.Optional;
 final class RetryableBulkWrite implements Retryable<Optional<Refusal>> {
     private static final Refusal DEADLINE_EXPIRED = Refusal.unreached(CallState.DEADLINE_EXPIRED);
 
+    private final Scope scope;
     private List<Item> pending;
     private Refusal last = DEADLINE_EXPIRED;
 
     /** A command and its outcome so far. Once in doubt, it never becomes {@link BulkResult.NotApplied} again. */
     static final class Item {
-        final Bytes key;
+        final Target key;
         final String json;
         BulkResult result = new BulkResult.NotApplied(DEADLINE_EXPIRED);
 
-        Item(Command command) {
-            this.key = command.key();
-            this.json = BatchRequests.bulkItem(command);
+        Item(Scope scope, Command command) {
+            if (!(command instanceof Command.Put || command instanceof Command.Delete)) {
+                throw new IllegalArgumentException("a bulk write accepts only puts and deletes");
+            }
+            this.key = scope.target(command.key());
+            this.json = BatchRequests.item(scope, new BatchItem.Write(command), true);
         }
 
         void reject(Refusal why) {
@@ -44,13 +50,14 @@ final class RetryableBulkWrite implements Retryable<Optional<Refusal>> {
         }
     }
 
-    RetryableBulkWrite(List<Item> items) {
+    RetryableBulkWrite(Scope scope, List<Item> items) {
+        this.scope = scope;
         this.pending = items;
     }
 
     @Override
     public WireRequest request() {
-        return BatchRequests.batch(pending.stream().map(item -> item.json), false);
+        return BatchRequests.batch(scope, pending.stream().map(item -> item.json), false);
     }
 
     @Override

@@ -1,21 +1,23 @@
 package io.quorate.client.call;
 
 import io.quorate.client.ListOptions;
-import io.quorate.client.Refusal;
+import io.quorate.client.PageResult;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.KeyRequests;
+import io.quorate.client.protocol.ReadReplies;
+import io.quorate.client.protocol.Scope;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** A page of a listing. If the response is too large, the page is requested again with fewer keys. */
-final class RetryablePage<T> extends RetryableRead<T> {
+final class RetryablePage extends RetryableRead<PageResult> {
     /**
      * The size limit of a page, as a multiple of the limit for one read. A worker's page holds up to 4 MiB of keys and
      * values, plus JSON overhead.
      */
     static final int BODY_FACTOR = 8;
 
+    private final Scope scope;
     private final ListOptions options;
 
     private int keys;
@@ -23,20 +25,24 @@ final class RetryablePage<T> extends RetryableRead<T> {
     /** Squared after each use: a worker caps a page by bytes, so a much smaller limit may return the same page. */
     private long divisor = 4;
 
-    RetryablePage(
-            ListOptions options, Function<WireReply.Response, Optional<T>> reader, Function<Refusal, T> notServed) {
-        super(KeyRequests.page(options, options.pageSize()), Kind.LINEARIZABLE, reader, notServed);
+    RetryablePage(Scope scope, ListOptions options) {
+        super(
+                KeyRequests.page(options, options.pageSize()),
+                Kind.LINEARIZABLE,
+                response -> ReadReplies.page(scope, response, options.from()),
+                PageResult.NotServed::new);
+        this.scope = scope;
         this.options = options;
         this.keys = options.pageSize();
     }
 
     @Override
     public WireRequest request() {
-        return KeyRequests.page(options, keys);
+        return scope.select(KeyRequests.page(options, keys));
     }
 
     @Override
-    public Optional<T> onReply(WireReply reply) {
+    public Optional<PageResult> onReply(WireReply reply) {
         if (reply instanceof WireReply.TooLarge && keys > 1) {
             keys = (int) Math.max(1, keys / divisor);
             divisor *= divisor;

@@ -1,6 +1,5 @@
 package io.quorate.client.call;
 
-import io.quorate.client.WriteResult;
 import io.quorate.client.protocol.SessionHeader;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -40,14 +39,7 @@ final class SessionSequence {
      *
      * @param writeId the session header that every attempt carries
      */
-    record Slot(SessionSequence session, long sequence, long allocatedNanos, String writeId) {
-        /**
-         * Records the result. After an unknown outcome the session is retired, so that the write can still be resolved.
-         */
-        void complete(WriteResult result) {
-            session.complete(this, result);
-        }
-    }
+    record Slot(SessionSequence session, long sequence, long allocatedNanos, String writeId) {}
 
     /** Allocates the next sequence number; empty if the window is full or the session may have expired. */
     synchronized Optional<Slot> next(long nowNanos) {
@@ -73,13 +65,14 @@ final class SessionSequence {
         retired = true;
     }
 
-    private synchronized void complete(Slot slot, WriteResult result) {
-        if (result instanceof WriteResult.Unknown) {
-            retire();
-            return;
-        }
+    /**
+     * Ends a write whose outcome is known.
+     *
+     * @param isRecorded whether it has reached the session, and so has kept it alive
+     */
+    synchronized void complete(Slot slot, boolean isRecorded) {
         pending.remove(slot.sequence());
-        if (!(result instanceof WriteResult.NotApplied)) {
+        if (isRecorded) {
             usedNanos = Math.max(usedNanos, slot.allocatedNanos());
         }
     }

@@ -1,11 +1,13 @@
 package io.quorate.client.call;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Session;
 import io.quorate.client.Refusal;
-import io.quorate.client.WriteResult;
+import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
+import io.quorate.client.json.Json;
+import io.quorate.client.protocol.KeyRequests;
+import io.quorate.client.protocol.Target;
 import io.quorate.client.routing.Router;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
@@ -75,66 +77,44 @@ final class SessionWrites {
         }
     }
 
-    /** How a write is identified for deduplication. */
-    private sealed interface WriteId {
-        record InSession(SessionSequence.Slot slot) implements WriteId {}
-
-        record RandomKey() implements WriteId {}
-
-        record Unavailable(Refusal why) implements WriteId {}
-    }
-
-    /**
-     * A write without an idempotency key.
-     *
-     * @param withId creates the call from a session header or an idempotency key
-     * @param outcome returns the outcome of a single write that corresponds to a result
-     */
-    record Write<T>(
-            Function<String, Retryable<T>> withId, Function<Refusal, T> notApplied, Function<T, WriteResult> outcome)
-            implements ClientCall<T> {
-        static Write<WriteResult> of(WireRequest request) {
-            return new Write<>(id -> RetryableWrite.of(request, id), WriteResult.NotApplied::new, result -> result);
-        }
-
-        @Override
-        public T run(Context context, Bytes key, Deadline deadline) {
-            return context.writes().write(key, this, deadline);
-        }
-
-        @Override
-        public T rejected(Refusal why) {
-            return notApplied.apply(why);
-        }
-    }
-
     /** Applies the write at most once. */
-    <T> T write(Bytes key, Write<T> write, Deadline deadline) {
-        Refusal ended = Refusal.unreached("No session was available for the write.");
-        for (int attempt = 0; attempt < MAX_SESSION_RETRIES; attempt++) {
-            WriteId id = allocateId(key, deadline);
-            if (id instanceof WriteId.RandomKey) {
-                return withRandomKey(key, write, deadline);
+    <T> T write(Target key, PreparedWrite<T> write, Deadline deadline) throws InterruptedException {
+        OptionalInt number = enabled ? router.routes(deadline).partition(key) : OptionalInt.empty();
+        for (int attempt = 1; number.isPresent(); attempt++) {
+            Allocation allocation =
+                    allocate(key, partitions.computeIfAbsent(number.getAsInt(), Partition::new), deadline);
+            if (allocation.failure().isPresent()) {
+                return write.rejected(allocation.failure().get());
             }
-            if (id instanceof WriteId.Unavailable unavailable) {
-                return write.rejected(unavailable.why());
+            if (allocation.slot().isEmpty()) {
+                break;
             }
-            SessionSequence.Slot slot = ((WriteId.InSession) id).slot();
-            T result = retryLoop.run(key, write.withId().apply(slot.writeId()), deadline);
-            WriteResult known = write.outcome().apply(result);
-            slot.complete(known);
-            if (known instanceof WriteResult.NotApplied refused && isOfOtherPartition(refused.why())) {
-                slot.session().retire();
-                return withRandomKey(key, write, deadline);
-            }
-            if (!(known instanceof WriteResult.NotApplied rejected
-                    && rejected.why().is(Problem.SESSION_ENDED))) {
+            SessionSequence.Slot slot = allocation.slot().get();
+            RetryableWrite<T> call = new RetryableWrite<>(write, slot.writeId());
+            T result = retryLoop.run(key, call, deadline);
+            Refusal why = call.isSettled || call.isUnknown() ? null : call.last;
+            if (why == null || !(why.is(Problem.SESSION_ENDED) || isOfOtherPartition(why))) {
+                complete(slot, call);
                 return result;
             }
             slot.session().retire();
-            ended = rejected.why();
+            if (isOfOtherPartition(why)) {
+                break;
+            }
+            if (attempt == MAX_SESSION_RETRIES) {
+                return result;
+            }
         }
-        return write.rejected(ended);
+        return retryLoop.run(key, new RetryableWrite<>(write, UUID.randomUUID().toString()), deadline);
+    }
+
+    /** After an unknown outcome the session is retired, so that the write can still be resolved. */
+    private static void complete(SessionSequence.Slot slot, WriteState<?> write) {
+        if (write.isUnknown()) {
+            slot.session().retire();
+        } else {
+            slot.session().complete(slot, write.isSettled);
+        }
     }
 
     /** The map does not tell the partition of a few names, such as the empty one, and its databases may be out of date. */
@@ -142,48 +122,45 @@ final class SessionWrites {
         return why.is(Problem.BAD_REQUEST) && why.detail().endsWith("open a session for the key");
     }
 
-    private <T> T withRandomKey(Bytes key, Write<T> write, Deadline deadline) {
-        return retryLoop.run(key, write.withId().apply(UUID.randomUUID().toString()), deadline);
-    }
+    /** @param slot empty after a failure, and if a new session has taken too long to be used */
+    private record Allocation(Optional<SessionSequence.Slot> slot, Optional<Refusal> failure) {}
 
-    private WriteId allocateId(Bytes key, Deadline deadline) {
-        try {
-            OptionalInt partition = enabled ? router.partition(key, deadline) : OptionalInt.empty();
-            return partition.isPresent()
-                    ? allocateInSession(key, partitions.computeIfAbsent(partition.getAsInt(), Partition::new), deadline)
-                    : new WriteId.RandomKey();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new WriteId.Unavailable(Refusal.unreached("The thread was interrupted before the write was sent."));
-        }
-    }
-
-    private WriteId allocateInSession(Bytes key, Partition partition, Deadline deadline) throws InterruptedException {
+    private Allocation allocate(Target key, Partition partition, Deadline deadline) throws InterruptedException {
         Optional<SessionSequence.Slot> slot = partition.next(timing.nanoTime());
         if (slot.isPresent()) {
-            return new WriteId.InSession(slot.get());
+            return new Allocation(slot, Optional.empty());
         }
         if (!partition.opening.tryLock(deadline.remainingMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
-            return new WriteId.Unavailable(Refusal.unreached("A session for the write was not opened in time."));
+            return new Allocation(
+                    slot, Optional.of(Refusal.unreached("A session for the write was not opened in time.")));
         }
         try {
             slot = partition.next(timing.nanoTime());
-            return slot.isPresent() ? new WriteId.InSession(slot.get()) : openSession(key, partition, deadline);
+            return slot.isPresent() ? new Allocation(slot, Optional.empty()) : open(key, partition, deadline);
         } finally {
             partition.opening.unlock();
         }
     }
 
-    private WriteId openSession(Bytes key, Partition partition, Deadline deadline) {
+    /** It is retried like a read, because each attempt opens a separate session. */
+    private Allocation open(Target key, Partition partition, Deadline deadline) {
         long requestedNanos = timing.nanoTime();
-        OpenSessionCall.Result result = retryLoop.run(key, new OpenSessionCall(key, partition.number), deadline);
-        if (result instanceof OpenSessionCall.Result.Opened opened) {
-            partition.add(new SessionSequence(opened.session(), opened.idleMillis(), requestedNanos));
-            return partition
-                    .next(timing.nanoTime())
-                    .<WriteId>map(WriteId.InSession::new)
-                    .orElseGet(WriteId.RandomKey::new);
-        }
-        return new WriteId.Unavailable(((OpenSessionCall.Result.Rejected) result).why());
+        Function<WireReply.Response, Optional<Allocation>> opened = response -> {
+            Json body = response.json();
+            return body.text("session")
+                    .filter(text -> Session.parse(text).isPresent())
+                    .map(session -> {
+                        partition.add(new SessionSequence(
+                                session, body.number("idleMillis").orElse(Session.IDLE_MILLIS), requestedNanos));
+                        return new Allocation(partition.next(timing.nanoTime()), Optional.empty());
+                    });
+        };
+        WireRequest request = KeyRequests.openSession(key, partition.number);
+        Retryable<Allocation> call = new RetryableRead<>(
+                request,
+                RetryableRead.Kind.LINEARIZABLE,
+                opened,
+                why -> new Allocation(Optional.empty(), Optional.of(why)));
+        return retryLoop.run(key, call, deadline);
     }
 }

@@ -1,34 +1,27 @@
 package io.quorate.client.call;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.client.AtomicResult;
 import io.quorate.client.Refusal;
+import io.quorate.client.protocol.Target;
+import io.quorate.client.routing.Router;
 import io.quorate.client.timing.Deadline;
 import java.util.List;
-import java.util.OptionalInt;
 
 /** An atomic batch whose result has one revision for all keys, and which therefore must not span partitions. */
-record SinglePartitionBatch(RetryableWrite<AtomicResult> write, List<Command> commands)
-        implements ClientCall<AtomicResult> {
+record SinglePartitionBatch(RetryableWrite<AtomicResult> write, List<Target> keys) implements ClientCall<AtomicResult> {
     @Override
-    public AtomicResult run(Context context, Bytes key, Deadline deadline) {
-        try {
-            OptionalInt first = context.router().partition(key, deadline);
-            for (int i = 1; first.isPresent() && i < commands.size(); i++) {
-                if (!first.equals(context.router().partition(commands.get(i).key(), deadline))) {
-                    return rejected(Refusal.of(
-                            Problem.BAD_REQUEST,
-                            "Items 0 and " + i + " are in different partitions. Nothing was written."
-                                    + " Give the keys the same hash tag, or use commit instead of atomicBatch."));
-                }
+    public AtomicResult run(CallRunner runner, Target key, Deadline deadline) throws InterruptedException {
+        Router.Routes routes = runner.router.routes(deadline);
+        for (int i = 1; i < keys.size(); i++) {
+            if (!routes.partition(key).equals(routes.partition(keys.get(i)))) {
+                return rejected(Refusal.of(
+                        Problem.BAD_REQUEST,
+                        "Items 0 and " + i + " are in different partitions. Nothing was written."
+                                + " Give the keys the same hash tag, or use commit instead of atomicBatch."));
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return rejected(Refusal.unreached(CallRunner.INTERRUPTED));
         }
-        return write.run(context, key, deadline);
+        return write.run(runner, key, deadline);
     }
 
     @Override

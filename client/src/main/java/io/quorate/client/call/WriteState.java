@@ -35,6 +35,10 @@ class WriteState<T> extends CallState<T> {
         inDoubt = detail;
     }
 
+    boolean isUnknown() {
+        return !isSettled && inDoubt != null;
+    }
+
     @Override
     Optional<T> onTooLarge(int limitBytes) {
         onLost("the response to the write exceeds " + limitBytes + " bytes");
@@ -44,9 +48,11 @@ class WriteState<T> extends CallState<T> {
     /** Handles a response. Returns the result, or empty if another attempt is needed. */
     Optional<T> onResponse(WriteReply<T> reply) {
         if (reply instanceof WriteReply.Final<T> done) {
+            isSettled = true;
             return Optional.of(done.result());
         }
         if (reply instanceof WriteReply.SessionExpired<T> expired) {
+            onLost(expired.detail());
             String sentence = "The outcome of the write can no longer be determined: " + expired.detail();
             return Optional.of(unknown.apply(idempotencyKey, sentence));
         }

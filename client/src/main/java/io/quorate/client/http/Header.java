@@ -7,6 +7,7 @@ public final class Header {
     static final String ETAG = "ETag";
     public static final String IF_MATCH = "If-Match";
     public static final String IF_NONE_MATCH = "If-None-Match";
+    public static final String PREFER = "Prefer";
     public static final String RETRY_AFTER = "Retry-After";
 
     /** Makes a write safe to retry. */

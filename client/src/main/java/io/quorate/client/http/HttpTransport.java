@@ -122,7 +122,9 @@ public final class HttpTransport implements Transport, StreamTransport {
         HttpRequest.Builder builder = security.request(security.resolve(address.toString()), request.target())
                 .method(request.method(), body);
         builder.header("User-Agent", "quorate-java");
-        request.headers().forEach(builder::header);
+        // A result has no place for a hint at another database, which would cost the worker a read.
+        builder.header(Header.PREFER, "no-hint");
+        request.headers().forEach(builder::setHeader);
         return builder.expectContinue(request.body()
                         .filter(bytes -> bytes.length() > EXPECT_CONTINUE_BYTES)
                         .isPresent())

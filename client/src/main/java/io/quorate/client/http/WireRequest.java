@@ -12,10 +12,6 @@ import java.util.Optional;
  * @param target the path and query
  */
 public record WireRequest(String method, String target, Map<String, String> headers, Optional<Bytes> body) {
-    /** In place of a database's number: the sharded one, for which a request needs no parameter. */
-    public static final int DEFAULT_DATABASE = -1;
-
-    public static final int ALL_DATABASES = -2;
 
     private static final int MAX_TARGET_CHARS = 20_000;
 
@@ -33,12 +29,6 @@ public record WireRequest(String method, String target, Map<String, String> head
     public WireRequest withParameter(String parameter, String value) {
         String separator = target.contains("?") ? "&" : "?";
         return new WireRequest(method, target + separator + parameter + "=" + value, headers, body);
-    }
-
-    public WireRequest inDatabase(int database) {
-        return database == DEFAULT_DATABASE
-                ? this
-                : withParameter("db", database == ALL_DATABASES ? "all" : Integer.toString(database));
     }
 
     /** Returns the request as it is sent. A target that is too long for a request line is the first line of a body. */
@@ -64,7 +54,12 @@ public record WireRequest(String method, String target, Map<String, String> head
         };
     }
 
-    public static WireRequest get(String target) {
-        return new WireRequest("GET", target, Map.of(), Optional.empty());
+    /** Returns a request without headers and a body. */
+    public static WireRequest of(String method, String target) {
+        return new WireRequest(method, target, Map.of(), Optional.empty());
+    }
+
+    public WireRequest withBody(Bytes content) {
+        return new WireRequest(method, target, headers, Optional.of(content));
     }
 }

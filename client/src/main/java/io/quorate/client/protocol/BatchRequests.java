@@ -12,10 +12,7 @@ import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Encodes batches as HTTP requests. Throws for arguments that the HTTP API cannot express. */
@@ -53,72 +50,43 @@ public final class BatchRequests {
         return item.key().length() + value;
     }
 
+    /** Builds a request without an idempotency key from encoded items. */
+    public static WireRequest batch(Scope scope, Stream<String> items, boolean atomic) {
+        String body = items.collect(Collectors.joining(",", "{\"atomic\":" + atomic + ",\"items\":[", "]}"));
+        return scope.select(WireRequest.of("POST", PATH))
+                .withHeader(Header.CONTENT_TYPE, KeyRequests.JSON)
+                .withBody(Bytes.utf8(body));
+    }
+
     /**
-     * Encodes a batch.
+     * Encodes an item.
      *
+     * @param isBulk allows an absolute expiry time, and leaves it to the worker to validate the value, so that a bad one fails
+     *     only its own command
      * @throws IllegalArgumentException for an item that the HTTP API cannot express
      */
-    public static WireRequest batch(List<BatchItem> items, boolean atomic, String idempotencyKey) {
-        return batch(items, List.of(), atomic).withHeader(Header.IDEMPOTENCY_KEY, idempotencyKey);
-    }
-
-    /**
-     * Encodes a batch without an idempotency key.
-     *
-     * @param databases that of each item; empty if they are in the database of the request
-     */
-    public static WireRequest batch(List<BatchItem> items, List<Integer> databases, boolean atomic) {
-        return batch(
-                IntStream.range(0, items.size())
-                        .mapToObj(at -> json(items.get(at), databases.isEmpty() ? "" : ",\"db\":" + databases.get(at))),
-                atomic);
-    }
-
-    /** Builds a request without an idempotency key from encoded items. */
-    public static WireRequest batch(Stream<String> items, boolean atomic) {
-        String body = items.collect(Collectors.joining(",", "{\"atomic\":" + atomic + ",\"items\":[", "]}"));
-        return new WireRequest(
-                "POST", PATH, Map.of(Header.CONTENT_TYPE, KeyRequests.JSON), Optional.of(Bytes.utf8(body)));
-    }
-
-    /** Encodes a command of a bulk write. The worker validates the value, so that a bad one fails only its own command. */
-    public static String bulkItem(Command command) {
-        if (command instanceof Command.Delete) {
-            return json(new BatchItem.Write(command), "");
+    public static String item(Scope scope, BatchItem item, boolean isBulk) {
+        StringBuilder json = new StringBuilder("{\"op\":").append(Json.quoted(item.op()));
+        Target key = scope.target(item.key());
+        if (scope.codec().isPresent()) {
+            json.append(",\"db\":").append(key.database());
         }
-        if (!(command instanceof Command.Put put)) {
-            throw new IllegalArgumentException("a bulk write accepts only puts and deletes");
-        }
-        StringBuilder json = new StringBuilder("{\"op\":\"put\"");
-        appendKey(json, put.key());
-        append(json, "value", put.value().bytes());
-        if (put.value().form() == ValueForm.RAW) {
-            append(json, "contentType", put.value().contentType());
-        }
-        if (put.lifetime() instanceof Lifetime.Until until) {
-            json.append(",\"expiresMillis\":").append(until.unixMillis());
-        } else if (!(put.lifetime() instanceof Lifetime.Forever)) {
-            append(json, "ttl", KeyRequests.ttl(put.lifetime()));
-        }
-        append(json, put.condition());
-        return json.append('}').toString();
-    }
-
-    private static String json(BatchItem item, String database) {
-        StringBuilder json =
-                new StringBuilder("{\"op\":").append(Json.quoted(item.op())).append(database);
-        appendKey(json, item.key());
+        appendKey(json, key.name());
         if (item instanceof BatchItem.Write write) {
-            appendArguments(json, write.command());
-            append(json, write.command().condition());
+            appendArguments(json, write.command(), isBulk);
+            Condition condition = write.command().condition();
+            KeyRequests.tags(condition, UNMATCHABLE_ETAG)
+                    .ifPresent(tags -> append(json, KeyRequests.isMatch(condition) ? "ifMatch" : "ifNoneMatch", tags));
         }
         return json.append('}').toString();
     }
 
-    private static void appendArguments(StringBuilder json, Command command) {
+    private static void appendArguments(StringBuilder json, Command command, boolean isBulk) {
         if (command instanceof Command.Put put) {
-            append(json, put.value());
-            if (!(put.lifetime() instanceof Lifetime.Forever)) {
+            appendValue(json, put.value(), isBulk);
+            if (isBulk && put.lifetime() instanceof Lifetime.Until until) {
+                json.append(",\"expiresMillis\":").append(until.unixMillis());
+            } else if (!(put.lifetime() instanceof Lifetime.Forever)) {
                 append(json, "ttl", KeyRequests.ttl(put.lifetime()));
             }
         } else if (command instanceof Command.Add add) {
@@ -128,20 +96,17 @@ public final class BatchRequests {
         }
     }
 
-    private static void append(StringBuilder json, Condition condition) {
-        KeyRequests.addCondition(
-                condition,
-                UNMATCHABLE_ETAG,
-                tags -> append(json, "ifMatch", tags),
-                tags -> append(json, "ifNoneMatch", tags));
-    }
-
-    private static void append(StringBuilder json, Value value) {
-        if (value.form() == ValueForm.JSON) {
+    private static void appendValue(StringBuilder json, Value value, boolean isBulk) {
+        if (value.form() == ValueForm.JSON && !isBulk) {
             append(json, "value", KeyRequests.text(value));
         } else {
             append(json, "value", value.bytes());
-            append(json, "contentType", KeyRequests.normalizedContentType(value.contentType()));
+        }
+        if (value.form() == ValueForm.RAW) {
+            append(
+                    json,
+                    "contentType",
+                    isBulk ? value.contentType() : KeyRequests.normalizedContentType(value.contentType()));
         }
     }
 

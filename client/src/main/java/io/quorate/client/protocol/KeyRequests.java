@@ -18,12 +18,9 @@ import io.quorate.client.http.Header;
 import io.quorate.client.http.UriEncoding;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.json.Json;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Encodes calls as HTTP requests. Throws for arguments that the HTTP API cannot express. */
@@ -32,6 +29,7 @@ public final class KeyRequests {
 
     private static final String KV = "/kv/";
 
+    private static final String COLLECTIONS = "/collections/";
     private static final String NDJSON = "application/x-ndjson";
 
     /** A weak entity tag, which never matches, for a condition with an empty list of revisions. */
@@ -39,7 +37,7 @@ public final class KeyRequests {
 
     private KeyRequests() {}
 
-    public static WireRequest read(Bytes key, ReadOptions options) {
+    public static WireRequest read(Target key, ReadOptions options) {
         String consistency = "?consistency=" + options.consistency().name().toLowerCase(Locale.ROOT);
         String staleness = options.maxStaleness()
                 .map(time -> "&maxStaleness=" + time.toMillis() + "ms")
@@ -47,45 +45,45 @@ public final class KeyRequests {
         String minimum = options.minRevision()
                 .map(revision -> "&minRevision=" + revision)
                 .orElse("");
-        return naming(
-                key,
-                new WireRequest(
-                        "GET",
-                        KV + UriEncoding.encode(key) + consistency + staleness + minimum,
-                        Map.of(Header.ACCEPT, Value.OCTET_STREAM),
-                        Optional.empty()));
+        return request("GET", KV, key, consistency + staleness + minimum).withHeader(Header.ACCEPT, Value.OCTET_STREAM);
     }
 
     /** A worker takes an empty key in a target for a mistake, unless a parameter confirms it. */
-    private static WireRequest naming(Bytes key, WireRequest request) {
-        return key.isEmpty() ? request.withParameter("emptyKey", "true") : request;
+    private static WireRequest request(String method, String route, Target key, String query) {
+        WireRequest request = WireRequest.of(method, route + UriEncoding.encode(key.name()) + query);
+        return inDatabase(key.database(), key.name().isEmpty() ? request.withParameter("emptyKey", "true") : request);
     }
 
-    public static WireRequest openSession(Bytes key) {
-        return naming(
-                key, new WireRequest("POST", "/sessions?key=" + UriEncoding.encode(key), Map.of(), Optional.empty()));
+    static WireRequest inDatabase(int database, WireRequest request) {
+        return database == Target.DEFAULT_DATABASE ? request : request.withParameter("db", Integer.toString(database));
+    }
+
+    public static WireRequest openSession(Target key, int partition) {
+        return request("POST", "/sessions?key=", key, "").withHeader(Header.PARTITION, Integer.toString(partition));
     }
 
     public static WireRequest putFunctions(Bytes payload, Revision expected) {
-        return new WireRequest(
-                "PUT", "/functions", conditionHeaders(Condition.hasRevision(expected)), Optional.of(payload));
+        return conditional(WireRequest.of("PUT", "/functions"), Condition.hasRevision(expected))
+                .withBody(payload);
     }
 
     /** Encodes the request for a page of at most {@code keys} keys. */
     public static WireRequest page(ListOptions options, int keys) {
-        return WireRequest.get("/kv?prefix=" + UriEncoding.encode(options.prefix()) + "&limit=" + keys + "&values="
-                + options.values() + cursor(options.from()));
+        return WireRequest.of(
+                "GET",
+                "/kv?prefix=" + UriEncoding.encode(options.prefix()) + "&limit=" + keys + "&values=" + options.values()
+                        + cursor(options.from()));
     }
 
     /** Without the header, a worker of release 0.6.0 would omit the TTLs of fields, and a copy would lose them. */
-    public static WireRequest elements(Bytes key, Optional<String> cursor, int limit) {
-        String target = "/collections/" + UriEncoding.encode(key) + "?limit=" + limit + cursor(cursor);
-        return naming(key, new WireRequest("GET", target, Map.of("Prefer", "field-ttls"), Optional.empty()));
+    public static WireRequest elements(Target key, Optional<String> cursor, int limit) {
+        return request("GET", COLLECTIONS, key, "?limit=" + limit + cursor(cursor))
+                .withHeader(Header.PREFER, "field-ttls");
     }
 
     public static WireRequest deletePrefix(Bytes prefix, Optional<String> cursor) {
         String target = "/kv?confirm=yes&limit=" + ListOptions.PAGE_SIZE + "&prefix=" + UriEncoding.encode(prefix);
-        return new WireRequest("DELETE", target + cursor(cursor), Map.of(), Optional.empty());
+        return WireRequest.of("DELETE", target + cursor(cursor));
     }
 
     private static String cursor(Optional<String> cursor) {
@@ -94,88 +92,75 @@ public final class KeyRequests {
     }
 
     public static WireRequest count(Bytes prefix) {
-        return WireRequest.get("/kv?prefix=" + UriEncoding.encode(prefix) + "&count=true");
+        return WireRequest.of("GET", "/kv?prefix=" + UriEncoding.encode(prefix) + "&count=true");
     }
 
     /** Encodes the request that starts a watch, or resumes it from a position. */
     public static WireRequest watch(Bytes prefix, Optional<String> from, boolean values) {
         String start = from.map(position -> "&from=" + UriEncoding.encode(Bytes.utf8(position)))
                 .orElse("");
-        return new WireRequest(
-                "GET",
-                "/watch?prefix=" + UriEncoding.encode(prefix) + "&values=" + values + start,
-                Map.of(Header.ACCEPT, NDJSON),
-                Optional.empty());
+        return WireRequest.of("GET", "/watch?prefix=" + UriEncoding.encode(prefix) + "&values=" + values + start)
+                .withHeader(Header.ACCEPT, NDJSON);
     }
 
     /**
-     * Encodes a write, without an idempotency key.
+     * Encodes a write with all of its options except the idempotency key.
      *
      * @throws IllegalArgumentException for a command that the HTTP API cannot express
      */
-    public static WireRequest write(Command command) {
-        return naming(command.key(), encode(command));
+    public static WireRequest write(Target key, Command command, WriteOptions options) {
+        WireRequest request =
+                conditional(encode(key, command), command.condition()).withAcks(options.acks());
+        return options.explain() ? request.withParameter("explain", "true") : request;
     }
 
-    private static WireRequest encode(Command command) {
-        String path = KV + UriEncoding.encode(command.key());
-        Map<String, String> headers = conditionHeaders(command.condition());
+    private static WireRequest encode(Target key, Command command) {
         if (command instanceof Command.Put put) {
-            return put(path, put.value(), put.lifetime(), headers);
+            WireRequest request = put(key, put.value());
+            return put.lifetime() instanceof Lifetime.Forever
+                    ? request
+                    : request.withParameter("ttl", ttl(put.lifetime()));
         }
         if (command instanceof Command.Delete) {
-            return new WireRequest("DELETE", path, headers, Optional.empty());
+            return request("DELETE", KV, key, "");
         }
         if (command instanceof Command.Add add) {
-            return new WireRequest("POST", path + "?add=" + add.amount(), headers, Optional.empty());
+            return request("POST", KV, key, "?add=" + add.amount());
         }
         if (command instanceof Command.Retime retime) {
-            return new WireRequest("PATCH", path + "?ttl=" + ttl(retime.lifetime()), headers, Optional.empty());
+            return request("PATCH", KV, key, "?ttl=" + ttl(retime.lifetime()));
         }
         // This is a Get, since op() throws for every other command.
         throw new IllegalArgumentException(
                 "a " + new BatchItem.Write(command).op() + " command is allowed only in an atomic batch");
     }
 
-    /** Encodes a write with all of its options except the idempotency key. */
-    public static WireRequest write(Command command, WriteOptions options) {
-        WireRequest request = write(command).withAcks(options.acks());
-        return options.explain() ? request.withParameter("explain", "true") : request;
-    }
-
     /** Encodes one part of a collection, without its position in an upload. */
-    public static WireRequest putCollection(Bytes key, List<Element> elements, Condition condition, Lifetime lifetime) {
-        Map<String, String> headers = conditionHeaders(condition);
-        headers.put(Header.CONTENT_TYPE, JSON);
+    public static WireRequest putCollection(
+            Target key, List<Element> elements, Condition condition, Lifetime lifetime) {
         String expiry = lifetime instanceof Lifetime.Until until
                 ? "?expiresMillis=" + until.unixMillis()
                 : "?ttl=" + ttl(lifetime);
-        Bytes body = Bytes.utf8("{\"elements\":" + ElementJson.write(elements) + "}");
-        return naming(
-                key,
-                new WireRequest("PUT", "/collections/" + UriEncoding.encode(key) + expiry, headers, Optional.of(body)));
+        return conditional(request("PUT", COLLECTIONS, key, expiry), condition)
+                .withHeader(Header.CONTENT_TYPE, JSON)
+                .withBody(Bytes.utf8("{\"elements\":" + ElementJson.write(elements) + "}"));
     }
 
-    private static Map<String, String> conditionHeaders(Condition condition) {
-        Map<String, String> headers = new LinkedHashMap<>();
-        addCondition(
-                condition,
-                UNMATCHABLE_ETAG,
-                tags -> headers.put(Header.IF_MATCH, tags),
-                tags -> headers.put(Header.IF_NONE_MATCH, tags));
-        return headers;
+    private static WireRequest conditional(WireRequest request, Condition condition) {
+        String header = isMatch(condition) ? Header.IF_MATCH : Header.IF_NONE_MATCH;
+        return tags(condition, UNMATCHABLE_ETAG)
+                .map(tags -> request.withHeader(header, tags))
+                .orElse(request);
     }
 
-    private static WireRequest put(String path, Value value, Lifetime lifetime, Map<String, String> headers) {
-        String ttl = lifetime instanceof Lifetime.Forever ? "" : "ttl=" + ttl(lifetime);
-        if (value.form() == ValueForm.JSON) {
-            headers.put(Header.CONTENT_TYPE, JSON);
-            Bytes body = Bytes.utf8("{\"value\":" + Json.quoted(text(value)) + "}");
-            return new WireRequest("PUT", path + (ttl.isEmpty() ? "" : "?" + ttl), headers, Optional.of(body));
-        }
-        headers.put(Header.CONTENT_TYPE, normalizedContentType(value.contentType()));
-        String query = "?raw=true" + (ttl.isEmpty() ? "" : "&" + ttl);
-        return new WireRequest("PUT", path + query, headers, Optional.of(value.bytes()));
+    private static WireRequest put(Target key, Value value) {
+        return value.form() == ValueForm.JSON
+                ? request("PUT", KV, key, "")
+                        .withHeader(Header.CONTENT_TYPE, JSON)
+                        .withBody(Bytes.utf8("{\"value\":" + Json.quoted(text(value)) + "}"))
+                : request("PUT", KV, key, "?raw=true")
+                        .withHeader(Header.CONTENT_TYPE, normalizedContentType(value.contentType()))
+                        .withBody(value.bytes());
     }
 
     static String text(Value value) {
@@ -208,23 +193,24 @@ public final class KeyRequests {
                         : "this call requires a TTL, not an absolute expiry time");
     }
 
+    /** Whether the {@link #tags} of a condition must match the key, or must not. */
+    static boolean isMatch(Condition condition) {
+        return condition instanceof Condition.Exists || condition instanceof Condition.AnyOf;
+    }
+
     /**
-     * Passes the entity tags of a condition to the matching consumer. An unconditional write calls neither.
+     * Returns the entity tags of a condition; empty if it always holds.
      *
      * @param unmatchableTag a tag that matches no key, for a condition with an empty list of revisions
      */
-    static void addCondition(
-            Condition condition, String unmatchableTag, Consumer<String> ifMatch, Consumer<String> ifNoneMatch) {
-        if (condition instanceof Condition.Exists) {
-            ifMatch.accept("*");
-        } else if (condition instanceof Condition.Absent) {
-            ifNoneMatch.accept("*");
-        } else if (condition instanceof Condition.AnyOf any) {
-            ifMatch.accept(any.revisions().isEmpty() ? unmatchableTag : tags(any.revisions()));
-        } else if (condition instanceof Condition.NoneOf none
-                && !none.revisions().isEmpty()) {
-            ifNoneMatch.accept(tags(none.revisions()));
+    static Optional<String> tags(Condition condition, String unmatchableTag) {
+        if (condition instanceof Condition.AnyOf any) {
+            return Optional.of(any.revisions().isEmpty() ? unmatchableTag : tags(any.revisions()));
         }
+        if (condition instanceof Condition.NoneOf none) {
+            return Optional.of(tags(none.revisions())).filter(tags -> !tags.isEmpty());
+        }
+        return condition instanceof Condition.Always ? Optional.empty() : Optional.of("*");
     }
 
     private static String tags(List<Revision> revisions) {

@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -130,36 +129,17 @@ public final class ReadReplies {
      * @param start the cursor of the request; an empty page that repeats it is rejected, because it would cause an
      *     endless loop
      */
-    public static Optional<PageResult> page(WireReply.Response response, Optional<String> start) {
-        return page(response, start, ReadReplies::listedKey, PageResult.Page::new);
-    }
-
-    /** The same for a listing of all databases. */
-    public static <I, P> Optional<P> pageOfAll(
-            WireReply.Response response,
-            Optional<String> start,
-            BiFunction<Integer, ListedKey, I> item,
-            BiFunction<List<I>, Optional<String>, P> page) {
-        return page(response, start, json -> item.apply(database(json), listedKey(json)), page);
-    }
-
-    private static <I, P> Optional<P> page(
-            WireReply.Response response,
-            Optional<String> start,
-            Function<Json, I> item,
-            BiFunction<List<I>, Optional<String>, P> page) {
+    public static Optional<PageResult> page(Scope scope, WireReply.Response response, Optional<String> start) {
         return parse(response, members -> {
             Json body = members.json();
             require(body.member("items").orElse(null) instanceof Json.ArrayValue);
-            List<I> items = body.elements("items").stream().map(item).toList();
+            List<ListedKey> items = body.elements("items").stream()
+                    .map(item -> listedKey(scope, item))
+                    .toList();
             Optional<String> cursor = cursor(members);
             require(!items.isEmpty() || cursor.isEmpty() || !cursor.equals(start));
-            return page.apply(items, cursor);
+            return new PageResult.Page(items, cursor);
         });
-    }
-
-    private static int database(Json item) {
-        return (int) new RequiredMembers(item).number("db");
     }
 
     public static Optional<Integer> shardedDatabase(WireReply.Response response) {
@@ -171,7 +151,8 @@ public final class ReadReplies {
             require(members.json().member("databases").isPresent());
             Map<Integer, Bytes> catalogs = new TreeMap<>();
             for (Json each : members.json().elements("databases")) {
-                catalogs.put(database(each), required(new RequiredMembers(each).bytes("catalog")));
+                RequiredMembers database = new RequiredMembers(each);
+                catalogs.put((int) database.number("db"), required(database.bytes("catalog")));
             }
             return catalogs;
         });
@@ -181,9 +162,9 @@ public final class ReadReplies {
         return page.json().member("cursor").map(any -> page.text("cursor"));
     }
 
-    private static ListedKey listedKey(Json item) {
+    private static ListedKey listedKey(Scope scope, Json item) {
         RequiredMembers members = new RequiredMembers(item);
-        return new ListedKey(members.key(), members.value(), members.revision(), item.number("expiresMillis"));
+        return new ListedKey(scope.key(members), members.value(), members.revision(), item.number("expiresMillis"));
     }
 
     /** Parses a page of a collection. */

@@ -5,8 +5,7 @@ import io.quorate.client.WatchEvent;
 
 /** One parsed line of a watch. */
 public sealed interface WatchLine {
-    /** @param database -1 unless it is a change in a watch of all databases */
-    record Event(WatchEvent event, int database) implements WatchLine {}
+    record Event(WatchEvent event) implements WatchLine {}
 
     /** The worker is ending the watch. */
     record Problem(Refusal why) implements WatchLine {}

@@ -12,18 +12,16 @@ import io.quorate.client.json.RequiredMembers;
 public final class WatchLineReader {
     private WatchLineReader() {}
 
-    public static WatchLine read(Bytes line) {
+    public static WatchLine read(Scope scope, Bytes line) {
         return JsonReader.read(line)
-                .flatMap(json -> RequiredMembers.parse(json, WatchLineReader::line))
+                .flatMap(json -> RequiredMembers.parse(json, members -> line(scope, members)))
                 .orElseGet(WatchLine.Malformed::new);
     }
 
-    private static WatchLine line(RequiredMembers members) {
+    private static WatchLine line(Scope scope, RequiredMembers members) {
         return switch (members.text("event")) {
-            case "put", "delete", "expire" ->
-                new WatchLine.Event(
-                        change(members), (int) members.json().number("db").orElse(-1));
-            case "heartbeat" -> new WatchLine.Event(new WatchEvent.Progress(members.text("position")), -1);
+            case "put", "delete", "expire" -> new WatchLine.Event(change(scope.key(members), members));
+            case "heartbeat" -> new WatchLine.Event(new WatchEvent.Progress(members.text("position")));
             case "problem" ->
                 new WatchLine.Problem(ProblemBody.of(members.json())
                         .map(ProblemBody::refusal)
@@ -32,8 +30,7 @@ public final class WatchLineReader {
         };
     }
 
-    private static WatchEvent change(RequiredMembers members) {
-        Bytes key = members.key();
+    private static WatchEvent change(Bytes key, RequiredMembers members) {
         Revision revision = members.revision();
         long timeMillis = members.number("timeMillis");
         int partition = (int) members.number("partition");

@@ -11,7 +11,6 @@ import io.quorate.client.Codec;
 import io.quorate.client.ReadOptions;
 import io.quorate.client.ReadResult;
 import io.quorate.client.Refusal;
-import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.transaction.Transaction;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ final class BufferedTransaction implements Transaction {
     /** @param sentNanos when the read was sent, from which its remaining TTL counts */
     private record Read(Optional<ReadResult.Found> found, long sentNanos) {}
 
-    private final CallRunner runner;
+    private final ClientCalls calls;
     private final Set<Bytes> keys = new HashSet<>();
     private final Map<Bytes, Read> reads = new LinkedHashMap<>();
 
@@ -38,8 +37,8 @@ final class BufferedTransaction implements Transaction {
     private Optional<Refusal> failedRead = Optional.empty();
     private boolean ended;
 
-    BufferedTransaction(CallRunner runner) {
-        this.runner = runner;
+    BufferedTransaction(ClientCalls calls) {
+        this.calls = calls;
     }
 
     @Override
@@ -53,7 +52,7 @@ final class BufferedTransaction implements Transaction {
 
     private Read read(Bytes key) {
         long sentNanos = System.nanoTime();
-        ReadResult result = runner.call(ClientCalls.read(key, ReadOptions.linearizable()));
+        ReadResult result = calls.read(key, ReadOptions.linearizable()).run();
         if (result instanceof ReadResult.NotServed failed) {
             failedRead = Optional.of(failed.why());
         }

@@ -14,7 +14,6 @@ import io.quorate.client.QuorateException;
 import io.quorate.client.Refusal;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WriteOptions;
-import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.json.Json;
 import io.quorate.client.json.JsonReader;
@@ -54,7 +53,7 @@ public final class LeaseQueue implements DistributedLock, Election {
 
     private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
-    private final CallRunner runner;
+    private final ClientCalls calls;
     private final ClientWatches watches;
     private final Deque<UUID> freeIds;
     private final String root;
@@ -66,7 +65,7 @@ public final class LeaseQueue implements DistributedLock, Election {
      * @param kind the first segment of the keys
      */
     public LeaseQueue(
-            CallRunner runner,
+            ClientCalls calls,
             ClientWatches watches,
             Deque<UUID> freeIds,
             String kind,
@@ -79,7 +78,7 @@ public final class LeaseQueue implements DistributedLock, Election {
             throw new IllegalArgumentException(
                     "the TTL of a lease must be from 1 s to 1 day, not " + timeToLive.toMillis() + " ms");
         }
-        this.runner = runner;
+        this.calls = calls;
         this.watches = watches;
         this.freeIds = freeIds;
         this.root = kind + "/{" + name + "}";
@@ -141,16 +140,16 @@ public final class LeaseQueue implements DistributedLock, Election {
                 new Command.Put(key, Value.json("{" + members + "}"), Condition.ALWAYS, lifetime),
                 new Command.Put(Bytes.utf8(root), Value.json(""), Condition.ALWAYS, lifetime));
         long sentNanos = System.nanoTime();
-        CommitResult result = runner.call(ClientCalls.commit(commands, WriteOptions.defaults()));
+        CommitResult result = calls.commit(commands, WriteOptions.defaults()).run();
         if (result instanceof CommitResult.Unknown) {
-            RenewedLease.release(runner, key);
+            RenewedLease.release(calls, key);
             throw new QuorateException(Refusal.of(Problem.DEADLINE, "The request for " + root + " timed out."));
         }
         Revision token = result.orThrow().items().get(0).revision();
         Value renewed = Value.json("{" + members + ",\"token\":\"" + token + "\"}");
         RenewedLease lease =
-                new RenewedLease(runner, key, renewed, timeToLive, token, sentNanos, () -> freeIds.addFirst(id));
-        runner.executor().execute(lease::keepAlive);
+                new RenewedLease(calls, key, renewed, timeToLive, token, sentNanos, () -> freeIds.addFirst(id));
+        calls.runner().executor().execute(lease::keepAlive);
         return lease;
     }
 
@@ -172,7 +171,7 @@ public final class LeaseQueue implements DistributedLock, Election {
     }
 
     private void awaitRemoval(Set<Bytes> ahead, Lease lease, LongSupplier remainingNanos) throws InterruptedException {
-        try (PolledWatch watch = PolledWatch.start(watches, prefix, runner.executor())) {
+        try (PolledWatch watch = PolledWatch.start(calls, watches, prefix)) {
             while (!ahead.isEmpty() && lease.isHeld() && remainingNanos.getAsLong() > 0) {
                 Optional<WatchEvent> event = watch.poll(Math.min(POLL_NANOS, remainingNanos.getAsLong()));
                 if (!(event.orElse(null) instanceof WatchEvent.Change change)) {
@@ -203,7 +202,9 @@ public final class LeaseQueue implements DistributedLock, Election {
     private Map<Bytes, Leader> candidates() {
         Map<Bytes, Leader> candidates = new HashMap<>();
         try {
-            new PagedListing(ListOptions.of(prefix).withValues(), page -> runner.call(ClientCalls.page(page)))
+            new PagedListing(
+                            ListOptions.of(prefix).withValues(),
+                            page -> calls.page(page).run())
                     .forEachRemaining(each -> candidates.put(each.key(), candidate(each)));
         } catch (ListingEndedException ended) {
             throw new QuorateException(ended.why());
@@ -225,7 +226,7 @@ public final class LeaseQueue implements DistributedLock, Election {
 
     @Override
     public Optional<Leader> awaitChange(Optional<Leader> known) throws InterruptedException {
-        try (PolledWatch watch = PolledWatch.start(watches, prefix, runner.executor())) {
+        try (PolledWatch watch = PolledWatch.start(calls, watches, prefix)) {
             while (true) {
                 try {
                     Optional<Leader> current = leader();

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.client.WatchEndedException;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchOptions;
+import io.quorate.client.call.ClientCalls;
 import io.quorate.client.stream.ClientWatches;
 import io.quorate.client.stream.ResumingWatch;
 import io.quorate.client.timing.CallTiming;
@@ -11,7 +12,6 @@ import io.quorate.client.timing.SystemTiming;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -22,17 +22,19 @@ final class PolledWatch implements AutoCloseable {
 
     private final BlockingQueue<WatchEvent> events = new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
     private final CallTiming timing = new SystemTiming();
-    private final Executor executor;
+    private final ClientCalls calls;
     private volatile @Nullable ResumingWatch watch;
 
-    private PolledWatch(Executor executor) {
-        this.executor = executor;
+    private PolledWatch(ClientCalls calls) {
+        this.calls = calls;
     }
 
     /** Changes may be missed before each {@link WatchEvent.Progress}, but not after the last one. */
-    static PolledWatch start(ClientWatches watches, Bytes prefix, Executor executor) {
-        PolledWatch polled = new PolledWatch(executor);
-        executor.execute(() -> polled.run(watches, WatchOptions.of(prefix).withoutValues()));
+    static PolledWatch start(ClientCalls calls, ClientWatches watches, Bytes prefix) {
+        PolledWatch polled = new PolledWatch(calls);
+        calls.runner()
+                .executor()
+                .execute(() -> polled.run(watches, WatchOptions.of(prefix).withoutValues()));
         return polled;
     }
 
@@ -47,7 +49,7 @@ final class PolledWatch implements AutoCloseable {
     }
 
     private void forward(ClientWatches watches, WatchOptions options) throws InterruptedException {
-        try (ResumingWatch started = watches.start(options, () -> {})) {
+        try (ResumingWatch started = watches.start(calls.scope(), options, () -> {})) {
             watch = started;
             while (!timing.isClosed()) {
                 Optional<WatchEvent> event = started.take();
@@ -73,7 +75,7 @@ final class PolledWatch implements AutoCloseable {
         events.clear();
         ResumingWatch open = watch;
         if (open != null) {
-            executor.execute(open::close);
+            calls.runner().executor().execute(open::close);
         }
     }
 }

@@ -10,7 +10,6 @@ import io.quorate.api.Value;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.WriteResult;
-import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
 import io.quorate.client.lock.Lease;
 import java.time.Duration;
@@ -29,7 +28,7 @@ final class RenewedLease implements Lease {
     private static final int VALID_PERCENT = 80;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final CallRunner runner;
+    private final ClientCalls calls;
     private final Command renewal;
     private final Revision token;
     private final long intervalNanos;
@@ -45,7 +44,7 @@ final class RenewedLease implements Lease {
      * @param onKeyFree runs once the key is deleted, unless a request for it may still be in flight
      */
     RenewedLease(
-            CallRunner runner,
+            ClientCalls calls,
             Bytes key,
             Value value,
             Duration timeToLive,
@@ -53,7 +52,7 @@ final class RenewedLease implements Lease {
             long sentNanos,
             Runnable onKeyFree) {
         this.onKeyFree = onKeyFree;
-        this.runner = runner;
+        this.calls = calls;
         // A renewed key is never reused, so a late renewal can neither revive this lease nor affect another.
         this.renewal = new Command.Put(key, value, new Condition.Exists(), Lifetime.of(timeToLive));
         this.token = token;
@@ -70,7 +69,8 @@ final class RenewedLease implements Lease {
             while (!awaitClose(Math.min(pauseNanos, remainingNanos())) && beginRenewal()) {
                 long sentNanos = System.nanoTime();
                 // On another thread, because the call may outlast the lease.
-                WriteResult result = CompletableFuture.supplyAsync(() -> write(renewal), runner.executor())
+                WriteResult result = CompletableFuture.supplyAsync(
+                                () -> write(renewal), calls.runner().executor())
                         .get(remainingNanos(), TimeUnit.NANOSECONDS);
                 if (result instanceof WriteResult.ConditionFailed) {
                     why = Refusal.of(Problem.KEY_NOT_FOUND, "The key of the lease has expired or was deleted.");
@@ -112,7 +112,7 @@ final class RenewedLease implements Lease {
     }
 
     private WriteResult write(Command command) {
-        return runner.call(ClientCalls.write(command, WriteOptions.defaults()));
+        return calls.write(command, WriteOptions.defaults()).run();
     }
 
     /** A response that arrives after the validity has ended does not restore it. */
@@ -153,17 +153,16 @@ final class RenewedLease implements Lease {
             isReusable = !hasSentRenewal;
         }
 
-        if (release(runner, renewal.key()) && isReusable) {
+        if (release(calls, renewal.key()) && isReusable) {
             onKeyFree.run();
         }
     }
 
     /** Deletes the key of a lease, even if the thread is interrupted; returns whether that is confirmed. */
-    static boolean release(CallRunner runner, Bytes key) {
+    static boolean release(ClientCalls calls, Bytes key) {
         boolean interrupted = Thread.interrupted();
         try {
-            return runner.call(ClientCalls.write(new Command.Delete(key), WriteOptions.defaults()))
-                    instanceof WriteResult.Applied;
+            return calls.write(new Command.Delete(key), WriteOptions.defaults()).run() instanceof WriteResult.Applied;
         } catch (IllegalStateException clientClosed) {
             // The key expires.
             return false;

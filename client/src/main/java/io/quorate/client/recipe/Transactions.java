@@ -4,11 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Revision;
 import io.quorate.client.WriteOptions;
-import io.quorate.client.call.CallRunner;
 import io.quorate.client.call.ClientCalls;
-import io.quorate.client.call.ClientSettings;
 import io.quorate.client.timing.Backoff;
-import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
 import io.quorate.client.transaction.CommitResult;
 import io.quorate.client.transaction.Transaction;
@@ -25,33 +22,21 @@ import org.jspecify.annotations.Nullable;
  * Runs transactions with optimistic concurrency control (Kung and Robinson, 1981): the function reads without locks, and
  * one atomic batch validates its reads and applies its writes. Thread-safe.
  */
-public final class Transactions {
+public record Transactions(ClientCalls calls) {
     private static final Backoff CONFLICTS = new Backoff(2, 100);
-
-    private final CallRunner runner;
-    private final CallTiming timing;
-    private final ClientSettings settings;
-
-    public Transactions(CallRunner runner, CallTiming timing, ClientSettings settings) {
-        this.runner = runner;
-        this.timing = timing;
-        this.settings = settings;
-    }
-
-    /** Returns the same for the keys of another database. */
-    public Transactions with(CallRunner other) {
-        return new Transactions(other, timing, settings);
-    }
 
     /** Runs the function until an attempt has no conflict, or the client's deadline or limit of attempts is reached. */
     public <T extends @Nullable Object> TransactionResult<T> run(Function<Transaction, T> function) {
-        runner.requireOpen();
-        Deadline deadline = Deadline.in(settings.deadline(), timing.nanoTime());
+        calls.runner().requireOpen();
+        Deadline deadline = calls.runner().deadline();
         for (int attempt = 1; ; attempt++) {
             TransactionResult<T> result = attempt(function, attempt);
             if (!(result instanceof TransactionResult.Conflict<T>)
-                    || attempt == settings.maxAttempts()
-                    || !pause(CONFLICTS.pauseMillis(attempt, 0, timing.random()), deadline)) {
+                    || attempt == calls.runner().settings().maxAttempts()
+                    || !pause(
+                            CONFLICTS.pauseMillis(
+                                    attempt, 0, calls.runner().timing().random()),
+                            deadline)) {
                 return result;
             }
         }
@@ -59,7 +44,8 @@ public final class Transactions {
 
     private boolean pause(long millis, Deadline deadline) {
         try {
-            return millis < deadline.remainingMillis(timing.nanoTime()) && timing.pause(millis);
+            return millis < deadline.remainingMillis(calls.runner().timing().nanoTime())
+                    && calls.runner().timing().pause(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -67,7 +53,7 @@ public final class Transactions {
     }
 
     private <T extends @Nullable Object> TransactionResult<T> attempt(Function<Transaction, T> function, int attempt) {
-        BufferedTransaction transaction = new BufferedTransaction(runner);
+        BufferedTransaction transaction = new BufferedTransaction(calls);
         T value;
         try {
             value = function.apply(transaction);
@@ -98,7 +84,7 @@ public final class Transactions {
         }
         return commands.isEmpty()
                 ? new CommitResult.Applied(List.of(), Optional.empty())
-                : runner.call(ClientCalls.commit(commands, WriteOptions.defaults()));
+                : calls.commit(commands, WriteOptions.defaults()).run();
     }
 
     private static <T extends @Nullable Object> TransactionResult<T> failure(CommitResult result, int attempt) {

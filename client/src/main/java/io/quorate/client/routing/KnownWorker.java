@@ -10,8 +10,4 @@ import java.util.Optional;
  * @param address its HTTP address
  * @param region empty for none
  */
-public record KnownWorker(Optional<String> id, Address address, String region) {
-    public KnownWorker(Optional<String> id, Address address) {
-        this(id, address, "");
-    }
-}
+public record KnownWorker(Optional<String> id, Address address, String region) {}

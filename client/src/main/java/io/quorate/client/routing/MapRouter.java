@@ -1,15 +1,12 @@
 package io.quorate.client.routing;
 
-import io.quorate.api.Bytes;
-import io.quorate.client.http.WireRequest;
-import io.quorate.client.routing.MapSource.Fetched;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +27,8 @@ public final class MapRouter implements Router {
     private final ReentrantLock first = new ReentrantLock();
     private volatile @Nullable RouteTable known;
     private volatile long fetchedNanos;
-    private volatile Failure lastFailure = new Failure(0, "", false);
-
-    private record Failure(int count, String detail, boolean mayRecover) {}
+    private volatile Unavailable lastFailure = new Unavailable(NO_MAP, false);
+    private final AtomicInteger failures = new AtomicInteger();
 
     /** @param background runs refreshes of the map */
     public MapRouter(MapSource source, CallTiming timing, Executor background) {
@@ -41,74 +37,33 @@ public final class MapRouter implements Router {
         this.background = background;
     }
 
-    private record InDatabase(MapRouter shared, int database) implements Router {
-        @Override
-        public Candidates candidates(Bytes key, Deadline deadline) throws InterruptedException {
-            return shared.candidates(database, key, deadline);
-        }
-
-        @Override
-        public OptionalInt partition(Bytes key, Deadline deadline) throws InterruptedException {
-            return shared.partition(database, key, deadline);
-        }
-
-        @Override
-        public void invalidate() {
-            shared.invalidate();
-        }
-    }
-
     @Override
-    public Router in(int database) {
-        return new InDatabase(this, database);
-    }
-
-    @Override
-    public Candidates candidates(Bytes key, Deadline deadline) throws InterruptedException {
-        return candidates(WireRequest.DEFAULT_DATABASE, key, deadline);
-    }
-
-    private Candidates candidates(int database, Bytes key, Deadline deadline) throws InterruptedException {
+    public Routes routes(Deadline deadline) throws InterruptedException {
         RouteTable table = known;
         if (table == null) {
-            return first(database, key, deadline);
+            return first(deadline);
         }
         if (timing.nanoTime() - fetchedNanos > MAX_AGE_NANOS) {
             invalidate();
         }
-        return table.candidates(database, key);
-    }
-
-    @Override
-    public OptionalInt partition(Bytes key, Deadline deadline) throws InterruptedException {
-        return partition(WireRequest.DEFAULT_DATABASE, key, deadline);
-    }
-
-    private OptionalInt partition(int database, Bytes key, Deadline deadline) throws InterruptedException {
-        if (known == null) {
-            first(database, key, deadline);
-        }
-        RouteTable table = known;
-        return table == null ? OptionalInt.empty() : table.partition(database, key);
+        return table;
     }
 
     /** Fetches the first map. A thread that waited while another thread's fetch failed does not repeat it. */
-    private Candidates first(int database, Bytes key, Deadline deadline) throws InterruptedException {
-        Failure before = lastFailure;
+    private Routes first(Deadline deadline) throws InterruptedException {
+        int before = failures.get();
         if (!first.tryLock(deadline.remainingMillis(timing.nanoTime()), TimeUnit.MILLISECONDS)) {
-            return new Candidates.None("The partition map did not arrive in time.", true);
+            return new Unavailable("The partition map did not arrive in time.", true);
         }
         try {
-            if (known == null && before.count() == lastFailure.count()) {
+            if (known == null && before == failures.get()) {
                 install(source.fetch(List.of(), deadline));
             }
         } finally {
             first.unlock();
         }
         RouteTable table = known;
-        return table == null
-                ? new Candidates.None(NO_MAP + " (" + lastFailure.detail() + ").", lastFailure.mayRecover())
-                : table.candidates(database, key);
+        return table == null ? lastFailure : table;
     }
 
     @Override
@@ -133,12 +88,13 @@ public final class MapRouter implements Router {
     }
 
     /** Installs the fetched map, and returns whether it is newer than the current one. */
-    private synchronized boolean install(Fetched fetched) {
-        if (fetched instanceof Fetched.Failed failure) {
-            lastFailure = new Failure(lastFailure.count() + 1, failure.detail(), failure.mayRecover());
+    private synchronized boolean install(Routes fetched) {
+        if (fetched instanceof Unavailable failure) {
+            lastFailure = new Unavailable(NO_MAP + " (" + failure.detail() + ").", failure.mayRecover());
+            failures.incrementAndGet();
             return false;
         }
-        RouteTable table = ((Fetched.Table) fetched).table();
+        RouteTable table = (RouteTable) fetched;
         RouteTable before = known;
         boolean changed = before == null || table.replaces(before);
         if (changed) {

@@ -5,6 +5,8 @@ import io.quorate.client.http.Transport;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.client.routing.Router.Routes;
+import io.quorate.client.routing.Router.Unavailable;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
 import java.time.Duration;
@@ -28,7 +30,7 @@ public final class MapSource {
     /** How long a penalized address is tried last. Otherwise, unreachable hosts would use up the deadline. */
     static final long PENALTY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final WireRequest MAP_REQUEST = WireRequest.get("/map");
+    private static final WireRequest MAP_REQUEST = WireRequest.of("GET", "/map");
 
     private final Transport transport;
     private final CallTiming timing;
@@ -47,20 +49,8 @@ public final class MapSource {
         this.timeoutMillis = Math.max(TIMEOUT_MILLIS, connectTimeout.toMillis());
     }
 
-    sealed interface Fetched {
-        /** A map with at least one worker. */
-        record Table(RouteTable table) implements Fetched {}
-
-        /**
-         * No node returned a map.
-         *
-         * @param mayRecover whether a node is running, but is slow or has no map yet
-         */
-        record Failed(String detail, boolean mayRecover) implements Fetched {}
-    }
-
     /** Tries the seeds, then the known workers, and penalized addresses last. */
-    Fetched fetch(Iterable<KnownWorker> workers, Deadline deadline) throws InterruptedException {
+    Routes fetch(Iterable<KnownWorker> workers, Deadline deadline) throws InterruptedException {
         Set<Address> addresses = new LinkedHashSet<>(seeds);
         workers.forEach(worker -> addresses.add(worker.address()));
         failedNanos.values().removeIf(failed -> timing.nanoTime() - failed > PENALTY_NANOS);
@@ -77,8 +67,8 @@ public final class MapSource {
                 break;
             }
             long startNanos = timing.nanoTime();
-            Fetched fetched = table(address, Math.min(timeoutMillis, remainingMillis));
-            if (!(fetched instanceof Fetched.Failed failure)) {
+            Routes fetched = table(address, Math.min(timeoutMillis, remainingMillis));
+            if (!(fetched instanceof Unavailable failure)) {
                 failedNanos.remove(address);
                 return fetched;
             }
@@ -88,34 +78,34 @@ public final class MapSource {
             failures.add(failure.detail());
             mayRecover |= failure.mayRecover();
         }
-        return new Fetched.Failed(String.join("; ", failures), mayRecover);
+        return new Unavailable(String.join("; ", failures), mayRecover);
     }
 
-    private Fetched table(Address address, long millis) throws InterruptedException {
+    private Routes table(Address address, long millis) throws InterruptedException {
         WireReply reply = transport.send(address, MAP_REQUEST, millis, maxMapBytes);
         if (reply instanceof WireReply.Response response) {
             return table(address, response);
         }
         if (reply instanceof WireReply.TooLarge tooLarge) {
-            return new Fetched.Failed(
+            return new Unavailable(
                     "the partition map of " + address + " exceeds " + tooLarge.limitBytes() + " bytes", false);
         }
         return reply instanceof WireReply.Lost lost
-                ? new Fetched.Failed(lost.detail(), true)
-                : new Fetched.Failed(((WireReply.NotSent) reply).detail(), false);
+                ? new Unavailable(lost.detail(), true)
+                : new Unavailable(((WireReply.NotSent) reply).detail(), false);
     }
 
-    private static Fetched table(Address address, WireReply.Response response) {
+    private static Routes table(Address address, WireReply.Response response) {
         if (!response.isSuccess()) {
-            return new Fetched.Failed(
+            return new Unavailable(
                     address + ": " + ProblemBody.of(response).refusal().detail(), response.status() >= 500);
         }
         Optional<RouteTable> table = RouteTableReader.read(response.json());
         if (table.isEmpty()) {
-            return new Fetched.Failed(address + " did not return a valid partition map", false);
+            return new Unavailable(address + " did not return a valid partition map", false);
         }
         return table.get().workers().isEmpty()
-                ? new Fetched.Failed(address + ": no worker is registered yet", true)
-                : new Fetched.Table(table.get());
+                ? new Unavailable(address + ": no worker is registered yet", true)
+                : table.get();
     }
 }

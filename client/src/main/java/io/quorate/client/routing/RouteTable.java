@@ -1,9 +1,12 @@
 package io.quorate.client.routing;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
-import io.quorate.client.routing.Router.Candidates;
+import io.quorate.client.protocol.Target;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +25,21 @@ import java.util.Set;
  * @param workers by ID, in the order in which they are tried
  * @param databasePartitions by the database's number, and -1 for the sharded one; empty if the node did not tell
  */
-record RouteTable(
+public record RouteTable(
         String cluster,
         long version,
         int partitions,
         Optional<Partitioner> partitioner,
         Map<Integer, List<String>> routes,
         Map<String, KnownWorker> workers,
-        List<Integer> databasePartitions) {
+        List<Integer> databasePartitions)
+        implements Router.Routes {
+    /** Returns a table that routes every key to these workers, in this order. */
+    public static RouteTable of(List<KnownWorker> workers) {
+        Map<String, KnownWorker> byAddress = new LinkedHashMap<>();
+        workers.forEach(worker -> byAddress.put(worker.address().toString(), worker));
+        return new RouteTable("", 0, 0, Optional.empty(), Map.of(), byAddress, List.of());
+    }
 
     /** Whether this map is newer than the other, or belongs to a different cluster. The version does not cover the databases. */
     boolean replaces(RouteTable other) {
@@ -40,8 +50,9 @@ record RouteTable(
                         && !databasePartitions.equals(other.databasePartitions));
     }
 
-    /** Returns the partition of a key, or empty if it cannot be computed. */
-    OptionalInt partition(int database, Bytes key) {
+    @Override
+    public OptionalInt partition(Target key) {
+        int database = key.database();
         if (database >= databasePartitions.size()) {
             return OptionalInt.empty();
         }
@@ -49,18 +60,29 @@ record RouteTable(
             return OptionalInt.of(databasePartitions.get(database));
         }
         return partitions > 0 && partitioner.isPresent()
-                ? OptionalInt.of(new Partitioning(partitions, partitioner.get()).of(key))
+                ? OptionalInt.of(new Partitioning(partitions, partitioner.get()).of(key.name()))
                 : OptionalInt.empty();
     }
 
-    /** Returns the workers for a key, best first: its leader, its other replicas, and then all others. */
-    Candidates.Known candidates(int database, Bytes key) {
+    /**
+     * Returns the workers for a key, best first: its leader, its other replicas, and then all others.
+     *
+     * @param offset rotates the replicas
+     * @param region unless it is empty, the replicas in it come first
+     */
+    public List<KnownWorker> candidates(Target key, int offset, String region) {
         Set<KnownWorker> best = new LinkedHashSet<>();
-        routes.getOrDefault(partition(database, key).orElse(-1), List.of()).stream()
+        routes.getOrDefault(partition(key).orElse(-1), List.of()).stream()
                 .filter(workers::containsKey)
                 .forEach(id -> best.add(workers.get(id)));
         int replicas = best.size();
         best.addAll(workers.values());
-        return new Candidates.Known(List.copyOf(best), replicas);
+        List<KnownWorker> all = new ArrayList<>(best);
+        Collections.rotate(all.subList(0, replicas), -Math.floorMod(offset, Math.max(1, replicas)));
+        if (!region.isEmpty()) {
+            all.subList(0, replicas)
+                    .sort(Comparator.comparing(worker -> !worker.region().equals(region)));
+        }
+        return all;
     }
 }

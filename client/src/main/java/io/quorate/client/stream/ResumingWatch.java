@@ -1,6 +1,5 @@
 package io.quorate.client.stream;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.client.Refusal;
 import io.quorate.client.WatchEndedException;
@@ -14,12 +13,14 @@ import io.quorate.client.http.StreamTransport.OpenResult;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.protocol.KeyRequests;
 import io.quorate.client.protocol.ProblemBody;
+import io.quorate.client.protocol.Scope;
+import io.quorate.client.protocol.Target;
 import io.quorate.client.protocol.WatchLine;
 import io.quorate.client.protocol.WatchLineReader;
 import io.quorate.client.routing.KnownWorker;
 import io.quorate.client.routing.Rotation;
+import io.quorate.client.routing.RouteTable;
 import io.quorate.client.routing.Router;
-import io.quorate.client.routing.Router.Candidates;
 import io.quorate.client.timing.Backoff;
 import io.quorate.client.timing.CallTiming;
 import io.quorate.client.timing.Deadline;
@@ -43,12 +44,13 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
     /** The size limit of a line, as a multiple of the limit for one read. JSON escaping can expand a byte to six. */
     static final int LINE_FACTOR = 8;
 
-    record Context(Router router, StreamTransport transport, ClientSettings settings, int database) {}
+    record Context(Router router, StreamTransport transport, ClientSettings settings) {}
 
     private final Context context;
     private final CallTiming timing;
     private final WatchOptions options;
-    private final Bytes route;
+    private final Scope scope;
+    private final Target route;
     private final Consumer<ResumingWatch> onClose;
     private final Rotation rotation = new Rotation();
     private Optional<String> position;
@@ -57,21 +59,20 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
     private boolean reached;
     private int failures;
     private int linesOfConnection;
-    private int database;
     private Refusal last = Refusal.unreached("The deadline expired before a worker could be contacted.");
     private volatile @Nullable LineStream lines;
 
     /**
      * @param timing owned by this watch, and closed with it
-     * @param route the key whose replicas are tried first
      * @param onClose receives this watch when it is closed, possibly more than once
      */
     ResumingWatch(
-            Context context, CallTiming timing, WatchOptions options, Bytes route, Consumer<ResumingWatch> onClose) {
+            Context context, CallTiming timing, Scope scope, WatchOptions options, Consumer<ResumingWatch> onClose) {
         this.context = context;
         this.timing = timing;
         this.options = options;
-        this.route = route;
+        this.scope = scope;
+        this.route = scope.ofPrefix(options.prefix());
         this.onClose = onClose;
         this.position = options.from();
     }
@@ -95,11 +96,6 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
         return event;
     }
 
-    /** In a watch of all databases, that of the change that was taken last; otherwise -1. */
-    public int database() {
-        return database;
-    }
-
     @Override
     public boolean isExhausted() {
         return timing.isClosed();
@@ -111,11 +107,11 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
             throw ended(last);
         }
         Deadline limit = Deadline.in(Duration.ofMillis(timeoutMillis), timing.nanoTime());
-        Candidates candidates = context.router().candidates(route, limit);
-        if (candidates instanceof Candidates.None none) {
+        Router.Routes routes = context.router().routes(limit);
+        if (routes instanceof Router.Unavailable none) {
             failed(new WireReply.NotSent(none.detail()), reached || none.mayRecover());
-        } else if (candidates instanceof Candidates.Known known) {
-            connect(known.workers(), timeoutMillis);
+        } else if (routes instanceof RouteTable table) {
+            connect(table.candidates(route, 0, ""), timeoutMillis);
         }
     }
 
@@ -151,8 +147,7 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
         return context.transport()
                 .open(
                         worker.address(),
-                        KeyRequests.watch(options.prefix(), position, options.values())
-                                .inDatabase(context.database()),
+                        scope.select(KeyRequests.watch(options.prefix(), position, options.values())),
                         timeoutMillis,
                         maxBytes,
                         (int) Math.min(Integer.MAX_VALUE, (long) maxBytes * LINE_FACTOR));
@@ -172,7 +167,7 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
 
     private Optional<WatchEvent> handle(Line line) throws InterruptedException {
         if (line instanceof Line.Complete complete) {
-            return handle(WatchLineReader.read(complete.bytes()));
+            return handle(WatchLineReader.read(scope, complete.bytes()));
         }
         if (line instanceof Line.TooLong tooLong) {
             throw ended(Refusal.of(
@@ -189,7 +184,7 @@ public final class ResumingWatch implements AutoCloseable, DemandSubscription.So
     private Optional<WatchEvent> handle(WatchLine line) throws InterruptedException {
         if (line instanceof WatchLine.Event event) {
             advancePosition(event.event());
-            database = event.database();
+
             return Optional.of(event.event());
         }
         if (line instanceof WatchLine.Problem problem) {

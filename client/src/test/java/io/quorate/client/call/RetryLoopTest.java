@@ -21,8 +21,9 @@ import io.quorate.client.http.Transport;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.http.WorkerReplies;
-import io.quorate.client.protocol.KeyRequests;
+import io.quorate.client.protocol.Scope;
 import io.quorate.client.routing.KnownWorker;
+import io.quorate.client.routing.RouteTable;
 import io.quorate.client.routing.Router;
 import io.quorate.client.timing.Deadline;
 import io.quorate.client.timing.VirtualTiming;
@@ -31,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,13 +81,8 @@ class RetryLoopTest {
 
     private final class ThreeWorkers implements Router {
         @Override
-        public Candidates candidates(Bytes key, Deadline deadline) {
-            return new Candidates.Known(List.of(worker("w1"), worker("w2"), worker("w3")));
-        }
-
-        @Override
-        public OptionalInt partition(Bytes key, Deadline deadline) {
-            return OptionalInt.empty();
+        public Routes routes(Deadline deadline) {
+            return RouteTable.of(List.of(worker("w1"), worker("w2"), worker("w3")));
         }
 
         @Override
@@ -101,15 +96,15 @@ class RetryLoopTest {
         script.add(APPLIED);
         for (int bytes : List.of(1, 9 << 20)) {
             Value value = Value.raw(Bytes.wrap(new byte[bytes]), Value.OCTET_STREAM);
-            run(RetryableWrite.of(
-                    KeyRequests.write(new Command.Put(KEY, value, Condition.ALWAYS, Lifetime.FOREVER)), "name"));
+            run(new RetryableWrite<>(
+                    Calls.prepared(new Command.Put(KEY, value, Condition.ALWAYS, Lifetime.FOREVER)), "name"));
         }
         assertThat(sent).map(Sent::timeoutMillis).containsExactly(2_500L, 30_000L);
     }
 
     private static KnownWorker worker(String id) {
         return new KnownWorker(
-                Optional.of(id), Address.parse("http://" + id + ":1").orElseThrow());
+                Optional.of(id), Address.parse("http://" + id + ":1").orElseThrow(), "");
     }
 
     private long nowMillis() {
@@ -118,7 +113,7 @@ class RetryLoopTest {
 
     private WriteResult add(WireReply... replies) {
         script.addAll(List.of(replies));
-        return run(RetryableWrite.of(KeyRequests.write(new Command.Add(KEY, 1)), "name"));
+        return run(new RetryableWrite<>(Calls.prepared(new Command.Add(KEY, 1)), "name"));
     }
 
     private <T> T run(Retryable<T> call) {
@@ -132,7 +127,7 @@ class RetryLoopTest {
                 "",
                 policy);
         return new RetryLoop(new ThreeWorkers(), new Script(), timing, settings)
-                .run(KEY, call, Deadline.in(DEADLINE, timing.nanoTime()));
+                .run(Scope.DEFAULT.target(KEY), call, Deadline.in(DEADLINE, timing.nanoTime()));
     }
 
     private List<String> workersContacted() {
@@ -271,7 +266,7 @@ class RetryLoopTest {
         script.add(new WireReply.TooLarge(8_000));
 
         PageResult result = run((Retryable<PageResult>)
-                ClientCalls.page(ListOptions.of(KEY).pageSize(10_000)).call());
+                Calls.DEFAULT.page(ListOptions.of(KEY).pageSize(10_000)).call());
 
         assertThat(result).isInstanceOf(PageResult.NotServed.class);
         assertThat(sent)

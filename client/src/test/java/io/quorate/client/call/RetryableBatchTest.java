@@ -25,6 +25,7 @@ import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.http.WorkerReplies;
 import io.quorate.client.protocol.BatchRequests;
+import io.quorate.client.protocol.Scope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,12 @@ class RetryableBatchTest {
 
     private static RetryableBatch batch(BatchItem... items) {
         List<BatchItem> all = List.of(items);
-        return new RetryableBatch(BatchRequests.batch(all, false, "name"), all, "name", () -> NOW_MILLIS);
+        return new RetryableBatch(
+                BatchRequests.batch(
+                        Scope.DEFAULT, all.stream().map(item -> BatchRequests.item(Scope.DEFAULT, item, false)), false),
+                all,
+                "name",
+                () -> NOW_MILLIS);
     }
 
     private static WireReply items(String... items) {
@@ -105,6 +111,7 @@ class RetryableBatchTest {
     void theBatchIsResentUnchangedUntilEveryItemHasAResult() {
         RetryableBatch batch = batch(WRITE, WRITE, READ);
         WireRequest first = batch.request();
+        assertThat(first.headers()).containsEntry("Idempotency-Key", "name");
 
         assertThat(batch.onReply(items(APPLIED, problem(Problem.NO_LEADER), problem(Problem.KEY_NOT_FOUND))))
                 .isEmpty();
@@ -183,8 +190,8 @@ class RetryableBatchTest {
 
     private static Retryable<AtomicResult> atomic() {
         List<Command> commands = List.of(new Command.Add(KEY, 1), new Command.Delete(KEY));
-        return ((SinglePartitionBatch) ClientCalls.atomicBatch(
-                                commands, WriteOptions.defaults().idempotencyKey("name"))
+        return ((SinglePartitionBatch) Calls.DEFAULT
+                        .atomicBatch(commands, WriteOptions.defaults().idempotencyKey("name"))
                         .call())
                 .write();
     }
@@ -214,23 +221,23 @@ class RetryableBatchTest {
     @Test
     void anAtomicBatchMayWaitForAllReplicas() {
         List<Command> commands = List.of(new Command.Add(KEY, 1));
-        Retryable<AtomicResult> batch = ((SinglePartitionBatch) ClientCalls.atomicBatch(
-                                commands, WriteOptions.defaults().onAllReplicas())
+        Retryable<AtomicResult> batch = ((SinglePartitionBatch) Calls.DEFAULT
+                        .atomicBatch(commands, WriteOptions.defaults().onAllReplicas())
                         .call())
                 .write();
         assertThat(batch.request().target()).isEqualTo("/batch?w=all");
         assertThat(batch.finalResult()).isInstanceOf(AtomicResult.NotApplied.class);
-        Retryable<AtomicResult> again =
-                (Retryable<AtomicResult>) ClientCalls.atomicBatch(commands, new AtomicResult.Unknown("name", "-"))
-                        .call();
+        Retryable<AtomicResult> again = (Retryable<AtomicResult>) Calls.DEFAULT
+                .atomicBatch(commands, new AtomicResult.Unknown("name", "-"))
+                .call();
         assertThat(again.finalResult()).isInstanceOf(AtomicResult.Unknown.class);
     }
 
     @Test
     void aValueReadByAnAtomicBatchIsNotASum() {
         List<Command> commands = List.of(new Command.Get(KEY), new Command.Get(KEY, new Condition.Absent()));
-        Retryable<AtomicResult> batch = ((SinglePartitionBatch) ClientCalls.atomicBatch(
-                                commands, WriteOptions.defaults().idempotencyKey("name"))
+        Retryable<AtomicResult> batch = ((SinglePartitionBatch) Calls.DEFAULT
+                        .atomicBatch(commands, WriteOptions.defaults().idempotencyKey("name"))
                         .call())
                 .write();
         String body = "{\"revision\":\"7-41\",\"acks\":2,\"replicas\":3,\"quorum\":2,\"items\":["

@@ -31,7 +31,7 @@ class RetryableReadTest {
     private static final Served BY_W3 = new Served("w3", "follower", Consistency.LOCAL, new Revision(7, 50));
 
     private final Retryable<ReadResult> read = (Retryable<ReadResult>)
-            ClientCalls.read(Bytes.utf8("k"), ReadOptions.linearizable()).call();
+            Calls.DEFAULT.read(Bytes.utf8("k"), ReadOptions.linearizable()).call();
 
     private static WireReply found(Map<String, String> more) {
         Map<String, String> headers = new HashMap<>(SERVED);
@@ -109,17 +109,5 @@ class RetryableReadTest {
         read.onReply(new WireReply.Lost("w1 did not respond within 700 ms"));
 
         assertThat(((NotServed) read.finalResult()).why().problem()).contains(Problem.NO_LEADER);
-    }
-
-    @Test
-    void aWorkersErrorIsRetainedWhenOpeningASessionTimesOut() {
-        OpenSessionCall opening = new OpenSessionCall(Bytes.utf8("k"), 0);
-        opening.onReply(WorkerReplies.problem(Problem.NO_LEADER, "not_applied", Map.of()));
-        opening.onReply(new WireReply.Lost("w1 did not respond within 700 ms"));
-
-        assertThat(((OpenSessionCall.Result.Rejected) opening.finalResult())
-                        .why()
-                        .problem())
-                .contains(Problem.NO_LEADER);
     }
 }

@@ -18,7 +18,6 @@ import io.quorate.client.WriteResult.NotApplied;
 import io.quorate.client.WriteResult.Unknown;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WorkerReplies;
-import io.quorate.client.protocol.KeyRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +34,7 @@ class RetryableWriteTest {
     private static final WireReply NOT_SENT = new WireReply.NotSent("refused");
 
     private static RetryableWrite<WriteResult> write(Command command) {
-        return RetryableWrite.of(KeyRequests.write(command), "name");
+        return new RetryableWrite<>(Calls.prepared(command), "name");
     }
 
     private static RetryableWrite<WriteResult> addition() {
@@ -79,8 +78,8 @@ class RetryableWriteTest {
         List<WireReply> refusals = List.of(
                 WorkerReplies.problem(Problem.NO_LEADER), WorkerReplies.problem(Problem.SESSION_ENDED), NOT_SENT);
         for (WireReply refusal : refusals) {
-            RetryableWrite<WriteResult> again = RetryableWrite.of(
-                            KeyRequests.write(new Command.Add(KEY, 1)), "5-3-118; sequence=7; lowest=7")
+            RetryableWrite<WriteResult> again = new RetryableWrite<>(
+                            Calls.prepared(new Command.Add(KEY, 1)), "5-3-118; sequence=7; lowest=7")
                     .resent();
             WriteResult result = again.onReply(refusal).orElseGet(again::finalResult);
             assertThat(result)
@@ -89,26 +88,25 @@ class RetryableWriteTest {
                             unknown -> assertThat(unknown.detail())
                                     .contains("the header Quorate-Session: 5-3-118; sequence=7; lowest=7"));
         }
-        RetryableWrite<WriteResult> again = RetryableWrite.of(KeyRequests.write(new Command.Add(KEY, 1)), "name")
-                .resent();
+        RetryableWrite<WriteResult> again =
+                new RetryableWrite<>(Calls.prepared(new Command.Add(KEY, 1)), "name").resent();
         assertThat(again.onReply(WorkerReplies.problem(Problem.CONDITION_FAILED)))
                 .contains(new ConditionFailed(Revision.NONE));
     }
 
     @Test
     void aSessionHeaderMarksAWriteAsResent() {
-        Retryable<WriteResult> numbered = (Retryable<WriteResult>) ClientCalls.write(
-                        new Command.Add(KEY, 1),
-                        WriteOptions.defaults().idempotencyKey("5-3-118; sequence=7; lowest=7"))
+        Retryable<WriteResult> numbered = (Retryable<WriteResult>) Calls.DEFAULT
+                .write(new Command.Add(KEY, 1), WriteOptions.defaults().idempotencyKey("5-3-118; sequence=7; lowest=7"))
                 .call();
         assertThat(numbered.finalResult()).isInstanceOf(WriteResult.Unknown.class);
-        Retryable<WriteResult> keyed = (Retryable<WriteResult>) ClientCalls.write(
-                        new Command.Add(KEY, 1), WriteOptions.defaults().idempotencyKey("mine"))
+        Retryable<WriteResult> keyed = (Retryable<WriteResult>) Calls.DEFAULT
+                .write(new Command.Add(KEY, 1), WriteOptions.defaults().idempotencyKey("mine"))
                 .call();
         assertThat(keyed.finalResult()).isInstanceOf(NotApplied.class);
-        Retryable<WriteResult> request = (Retryable<WriteResult>)
-                ClientCalls.write(new Command.Add(KEY, 1), new WriteResult.Unknown("mine", "-"))
-                        .call();
+        Retryable<WriteResult> request = (Retryable<WriteResult>) Calls.DEFAULT
+                .write(new Command.Add(KEY, 1), new WriteResult.Unknown("mine", "-"))
+                .call();
         assertThat(request.finalResult()).isInstanceOf(WriteResult.Unknown.class);
     }
 

@@ -2,23 +2,15 @@ package io.quorate.client.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.Problem;
-import io.quorate.api.Revision;
-import io.quorate.client.Refusal;
-import io.quorate.client.WriteResult;
 import io.quorate.client.call.SessionSequence.Slot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.Test;
 
 /** The allocation of sequence numbers in a session. */
 class SessionSequenceTest {
-    private static final WriteResult APPLIED =
-            new WriteResult.Applied(new Revision(7, 41), true, OptionalLong.empty(), Optional.empty());
 
     private final SessionSequence numbers = new SessionSequence("5-3-1", 60_000, 0);
 
@@ -31,9 +23,9 @@ class SessionSequenceTest {
         Slot first = next();
         Slot second = next();
         assertThat(second.writeId()).isEqualTo("5-3-1; sequence=2; lowest=1");
-        second.complete(APPLIED);
+        numbers.complete(second, true);
         assertThat(next().writeId()).isEqualTo("5-3-1; sequence=3; lowest=1");
-        first.complete(new WriteResult.NotApplied(Refusal.of(Problem.NO_QUORUM, "no")));
+        numbers.complete(first, false);
         assertThat(next().writeId()).isEqualTo("5-3-1; sequence=4; lowest=3");
     }
 
@@ -41,10 +33,10 @@ class SessionSequenceTest {
     void aFullWindowRequiresAnotherSession() {
         Slot first = next();
         for (int i = 1; i < SessionSequence.MAX_WINDOW; i++) {
-            next().complete(APPLIED);
+            numbers.complete(next(), true);
         }
         assertThat(numbers.next(0)).isEmpty();
-        first.complete(APPLIED);
+        numbers.complete(first, true);
         assertThat(numbers.next(0)).isPresent();
     }
 
@@ -57,7 +49,7 @@ class SessionSequenceTest {
                 for (int write = 0; write < 1_000; write++) {
                     numbers.next(0).ifPresent(number -> {
                         assertThat(taken.add(number.sequence())).isTrue();
-                        number.complete(APPLIED);
+                        numbers.complete(number, true);
                     });
                 }
             }));

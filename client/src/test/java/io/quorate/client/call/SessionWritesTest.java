@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Problem;
 import io.quorate.client.WriteResult;
 import io.quorate.client.WriteResult.Applied;
@@ -15,17 +16,18 @@ import io.quorate.client.http.Transport;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.http.WorkerReplies;
-import io.quorate.client.protocol.KeyRequests;
+import io.quorate.client.protocol.Scope;
 import io.quorate.client.routing.KnownWorker;
+import io.quorate.client.routing.RouteTable;
 import io.quorate.client.routing.Router;
 import io.quorate.client.timing.Deadline;
 import io.quorate.client.timing.VirtualTiming;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** Idempotent writes through sessions. */
@@ -40,7 +42,7 @@ class SessionWritesTest {
     private final List<WireRequest> sent = new ArrayList<>();
     private final List<WireReply> script = new ArrayList<>();
     private final List<WireReply> openings = new ArrayList<>();
-    private OptionalInt partition = OptionalInt.of(5);
+    private boolean hasPartitions = true;
     private Duration deadline = Duration.ofSeconds(5);
     private int opened;
     private SessionWrites writes = writes();
@@ -61,19 +63,18 @@ class SessionWritesTest {
 
     private final class OneWorker implements Router {
         @Override
-        public Candidates candidates(Bytes key, Deadline until) {
+        public Routes routes(Deadline until) {
             KnownWorker worker = new KnownWorker(
-                    Optional.of("w1"), Address.parse("http://w1:1").orElseThrow());
-            return new Candidates.Known(List.of(worker));
+                    Optional.of("w1"), Address.parse("http://w1:1").orElseThrow(), "");
+            return new RouteTable(
+                    "c",
+                    1,
+                    hasPartitions ? 1 : 0,
+                    Optional.of(Partitioner.CRC16),
+                    Map.of(),
+                    Map.of("w1", worker),
+                    List.of());
         }
-
-        @Override
-        public OptionalInt partition(Bytes key, Deadline until) {
-            return partition;
-        }
-
-        @Override
-        public void invalidate() {}
     }
 
     private static WireReply session(int number) {
@@ -89,8 +90,14 @@ class SessionWritesTest {
     }
 
     private WriteResult add() {
-        WireRequest request = KeyRequests.write(new Command.Add(KEY, 1));
-        return writes.write(KEY, SessionWrites.Write.of(request), Deadline.in(deadline, timing.nanoTime()));
+        try {
+            return writes.write(
+                    Scope.DEFAULT.target(KEY),
+                    Calls.prepared(new Command.Add(KEY, 1)),
+                    Deadline.in(deadline, timing.nanoTime()));
+        } catch (InterruptedException unexpected) {
+            throw new AssertionError(unexpected);
+        }
     }
 
     private List<String> names() {
@@ -173,6 +180,22 @@ class SessionWritesTest {
     }
 
     @Test
+    void aWorkersErrorIsRetainedWhenOpeningASessionTimesOut() {
+        openings.add(WorkerReplies.problem(Problem.NO_LEADER));
+        openings.addAll(Collections.nCopies(9, LOST));
+
+        assertThat(add()).isEqualTo(new NotApplied(WorkerReplies.refusal(Problem.NO_LEADER)));
+    }
+
+    @Test
+    void aWriteTriesOnlyAFewSessions() {
+        script.addAll(Collections.nCopies(5, ENDED));
+
+        assertThat(add()).isEqualTo(new NotApplied(WorkerReplies.refusal(Problem.SESSION_ENDED)));
+        assertThat(opened).isEqualTo(4);
+    }
+
+    @Test
     void anUnknownWriteRetainsItsNumberAndRetiresItsSession() {
         script.addAll(List.of(LOST, LOST, LOST, LOST, LOST, LOST, LOST, LOST, LOST, LOST));
         WriteResult unknown = add();
@@ -184,8 +207,8 @@ class SessionWritesTest {
 
         add();
         assertThat(names()).containsExactly("/sessions?key=a%2Fb", "5-3-2; sequence=1; lowest=1");
-        WireRequest again = RetryableWrite.of(
-                        KeyRequests.write(new Command.Add(KEY, 1)), ((Unknown) unknown).idempotencyKey())
+        WireRequest again = new RetryableWrite<>(
+                        Calls.prepared(new Command.Add(KEY, 1)), ((Unknown) unknown).idempotencyKey())
                 .request();
         assertThat(again.headers()).containsEntry("Quorate-Session", "5-3-1; sequence=1; lowest=1");
     }
@@ -205,7 +228,7 @@ class SessionWritesTest {
 
     @Test
     void withoutSessionsAWriteUsesAnIdempotencyKey() {
-        partition = OptionalInt.empty();
+        hasPartitions = false;
         add();
         assertThat(sent.getLast().headers()).containsKey("Idempotency-Key").doesNotContainKey("Quorate-Session");
     }

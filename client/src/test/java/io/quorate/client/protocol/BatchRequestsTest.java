@@ -30,20 +30,21 @@ class BatchRequestsTest {
     }
 
     private static String body(List<BatchItem> items) {
-        return BatchRequests.batch(items, false, "name")
-                .body()
-                .orElseThrow()
-                .asUtf8()
-                .orElseThrow();
+        return batch(items, false).body().orElseThrow().asUtf8().orElseThrow();
+    }
+
+    private static WireRequest batch(List<BatchItem> items, boolean atomic) {
+        return BatchRequests.batch(
+                Scope.DEFAULT, items.stream().map(item -> BatchRequests.item(Scope.DEFAULT, item, false)), atomic);
     }
 
     @Test
-    void aBatchIsPostedWithItsIdempotencyKey() {
-        WireRequest request = BatchRequests.batch(
-                List.of(new BatchItem.Read(KEY), new BatchItem.Write(new Command.Delete(NO_TEXT))), true, "name");
+    void aBatchIsPostedAsJson() {
+        WireRequest request =
+                batch(List.of(new BatchItem.Read(KEY), new BatchItem.Write(new Command.Delete(NO_TEXT))), true);
 
         assertThat(request.method() + " " + request.target()).isEqualTo("POST /batch");
-        assertThat(request.headers()).isEqualTo(Map.of("Content-Type", "application/json", "Idempotency-Key", "name"));
+        assertThat(request.headers()).isEqualTo(Map.of("Content-Type", "application/json"));
         assertThat(request.body().orElseThrow().asUtf8())
                 .contains("{\"atomic\":true,\"items\":[{\"op\":\"get\",\"key\":\"k\\\"\"},"
                         + "{\"op\":\"delete\",\"keyBase64\":\"/wA=\"}]}");

@@ -23,11 +23,12 @@ import org.junit.jupiter.api.Test;
 /** The HTTP encoding of calls. */
 class KeyRequestsTest {
     private static final Bytes KEY = Bytes.utf8("a/b ä.+%");
+    private static final Target TARGET = Scope.DEFAULT.target(KEY);
     private static final String PATH = "/kv/a%2Fb%20%C3%A4%2E%2B%25";
 
     @Test
     void aReadRequestsRawBytes() {
-        assertThat(KeyRequests.read(KEY, ReadOptions.local()))
+        assertThat(KeyRequests.read(TARGET, ReadOptions.local()))
                 .isEqualTo(new WireRequest(
                         "GET",
                         PATH + "?consistency=local",
@@ -39,11 +40,11 @@ class KeyRequestsTest {
     void aReadSendsItsConsistencyOptions() {
         ReadOptions bounded = ReadOptions.bounded(Duration.ofSeconds(2)).atLeast(new Revision(7, 41));
 
-        assertThat(KeyRequests.read(KEY, bounded).target())
+        assertThat(KeyRequests.read(TARGET, bounded).target())
                 .isEqualTo(PATH + "?consistency=bounded&maxStaleness=2000ms&minRevision=7-41");
-        assertThat(KeyRequests.read(KEY, ReadOptions.of(Consistency.BOUNDED)).target())
+        assertThat(KeyRequests.read(TARGET, ReadOptions.of(Consistency.BOUNDED)).target())
                 .isEqualTo(PATH + "?consistency=bounded");
-        assertThat(KeyRequests.read(KEY, ReadOptions.linearizable().atLeast(new Revision(7, 41)))
+        assertThat(KeyRequests.read(TARGET, ReadOptions.linearizable().atLeast(new Revision(7, 41)))
                         .target())
                 .isEqualTo(PATH + "?consistency=linearizable&minRevision=7-41");
         ReadOptions.bounded(ReadOptions.MAX_STALENESS);
@@ -121,18 +122,22 @@ class KeyRequestsTest {
     }
 
     private static WireRequest write(Command command) {
-        return KeyRequests.write(command).withHeader("Idempotency-Key", "name");
+        return KeyRequests.write(TARGET, command, WriteOptions.defaults()).withHeader("Idempotency-Key", "name");
     }
 
     @Test
     void writeOptionsBecomeQueryParameters() {
         Command put = new Command.Put(KEY, Value.json("v"));
         Command add = new Command.Add(KEY, 5);
-        assertThat(KeyRequests.write(put, WriteOptions.defaults())).isEqualTo(KeyRequests.write(put));
-        assertThat(KeyRequests.write(put, WriteOptions.defaults().onAllReplicas())
+        assertThat(KeyRequests.write(TARGET, put, WriteOptions.defaults()).target())
+                .isEqualTo(PATH);
+        assertThat(KeyRequests.write(TARGET, put, WriteOptions.defaults().onAllReplicas())
                         .target())
                 .endsWith("?w=all");
-        assertThat(KeyRequests.write(add, WriteOptions.defaults().onReplicas(3).explained())
+        assertThat(KeyRequests.write(
+                                TARGET,
+                                add,
+                                WriteOptions.defaults().onReplicas(3).explained())
                         .target())
                 .endsWith("?add=5&w=3&explain=true");
     }

@@ -20,7 +20,7 @@ class WatchLineTest {
             "\"revision\":\"7-41\",\"timeMillis\":1700000000123,\"partition\":3,\"position\":\"p\"}";
 
     private static WatchLine read(String line) {
-        return WatchLineReader.read(Bytes.utf8(line));
+        return WatchLineReader.read(Scope.DEFAULT, Bytes.utf8(line));
     }
 
     private static WatchEvent event(String line) {

@@ -37,7 +37,7 @@ class MapSourceTest {
 
         for (int i = 0; i < 2; i++) {
             source.fetch(
-                    List.of(new KnownWorker(Optional.of("w5"), worker)),
+                    List.of(new KnownWorker(Optional.of("w5"), worker, "")),
                     Deadline.in(Duration.ofMillis(MapSource.TIMEOUT_MILLIS), timing.nanoTime()));
         }
 

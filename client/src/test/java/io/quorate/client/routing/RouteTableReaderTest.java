@@ -1,13 +1,17 @@
 package io.quorate.client.routing;
 
-import static io.quorate.client.http.WireRequest.DEFAULT_DATABASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.client.http.Address;
 import io.quorate.client.json.JsonReader;
+import io.quorate.client.protocol.Scope;
+import io.quorate.client.protocol.Target;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,20 +40,21 @@ class RouteTableReaderTest {
     void theLeaderComesFirstThenTheOtherReplicasThenAllOthers() {
         RouteTable table = read(MAP).orElseThrow();
 
-        assertThat(table.candidates(DEFAULT_DATABASE, keyOf(0)).workers())
+        assertThat(table.candidates(Scope.DEFAULT.target(keyOf(0)), 0, ""))
                 .extracting(worker -> worker.address().toString())
                 .containsExactly("http://h2:1", "http://h1:1", "http://h3:1");
-        assertThat(table.candidates(DEFAULT_DATABASE, keyOf(1)).workers())
+        assertThat(table.candidates(Scope.DEFAULT.target(keyOf(1)), 0, ""))
                 .extracting(worker -> worker.id().orElseThrow())
                 .containsExactly("w3", "w1", "w2");
     }
 
     @Test
     void theReplicasOfAKeyAreRotated() {
-        Router.Candidates.Known known = read(MAP).orElseThrow().candidates(DEFAULT_DATABASE, keyOf(0));
+        RouteTable table = read(MAP).orElseThrow();
+        Target key = Scope.DEFAULT.target(keyOf(0));
+        List<KnownWorker> all = table.candidates(key, 0, "");
 
-        assertThat(known.replicas()).isEqualTo(2);
-        assertThat(IntStream.of(0, 1, 2, -1).mapToObj(turn -> known.rotated(turn, "")))
+        assertThat(IntStream.of(0, 1, 2, -1).mapToObj(turn -> table.candidates(key, turn, "")))
                 .extracting(inTurn ->
                         inTurn.stream().map(worker -> worker.id().orElseThrow()).toList())
                 .containsExactly(
@@ -57,7 +62,7 @@ class RouteTableReaderTest {
                         List.of("w1", "w2", "w3"),
                         List.of("w2", "w1", "w3"),
                         List.of("w1", "w2", "w3"));
-        assertThat(new Router.Candidates.Known(known.workers()).rotated(1, "")).isEqualTo(known.workers());
+        assertThat(RouteTable.of(all).candidates(key, 1, "")).isEqualTo(all);
     }
 
     @Test
@@ -65,10 +70,10 @@ class RouteTableReaderTest {
         String map = MAP.replace("\"partitions\":2", "\"partitions\":16384,\"partitioner\":\"crc16\"");
         RouteTable unknown = read(map.replace("crc16", "future")).orElseThrow();
 
-        assertThat(read(map).orElseThrow().partition(DEFAULT_DATABASE, Bytes.utf8("foo")))
+        assertThat(read(map).orElseThrow().partition(Scope.DEFAULT.target(Bytes.utf8("foo"))))
                 .hasValue(12_182);
-        assertThat(unknown.partition(DEFAULT_DATABASE, KEY)).isEmpty();
-        assertThat(unknown.candidates(DEFAULT_DATABASE, KEY).workers()).hasSize(3);
+        assertThat(unknown.partition(Scope.DEFAULT.target(KEY))).isEmpty();
+        assertThat(unknown.candidates(Scope.DEFAULT.target(KEY), 0, "")).hasSize(3);
     }
 
     private static Bytes keyOf(int partition) {
@@ -87,9 +92,9 @@ class RouteTableReaderTest {
         RouteTable table = read(MAP.replace("\"news\":[]", "\"databasePartitions\":[1,-1]"))
                 .orElseThrow();
 
-        assertThat(table.partition(0, keyOf(0))).hasValue(1);
-        assertThat(table.partition(1, keyOf(0))).hasValue(0);
-        assertThat(without.partition(0, keyOf(0))).isEmpty();
+        assertThat(table.partition(new Target(0, keyOf(0)))).hasValue(1);
+        assertThat(table.partition(new Target(1, keyOf(0)))).hasValue(0);
+        assertThat(without.partition(new Target(0, keyOf(0)))).isEmpty();
         assertThat(table.replaces(without)).isTrue();
         assertThat(without.replaces(table)).isFalse();
     }
@@ -99,7 +104,7 @@ class RouteTableReaderTest {
         String none = "{\"version\":1,\"cluster\":null,\"partitions\":0,\"routes\":{},"
                 + "\"workers\":{\"w1\":{\"http\":\"http://h1:1\"}}}";
 
-        assertThat(read(none).orElseThrow().candidates(DEFAULT_DATABASE, KEY).workers())
+        assertThat(read(none).orElseThrow().candidates(Scope.DEFAULT.target(KEY), 0, ""))
                 .hasSize(1);
     }
 
@@ -145,14 +150,16 @@ class RouteTableReaderTest {
 
     @Test
     void replicasInTheClientsRegionAlwaysComeFirst() {
-        List<KnownWorker> workers = Stream.of("eu", "eu", "us", "us")
-                .map(region -> new KnownWorker(
-                        Optional.empty(),
-                        Address.parse("http://" + region + ":1").orElseThrow(),
-                        region))
+        List<KnownWorker> workers = Stream.of("eu1", "eu2", "us1", "us2")
+                .map(host -> new KnownWorker(
+                        Optional.empty(), Address.parse("http://" + host + ":1").orElseThrow(), host.substring(0, 2)))
                 .toList();
+        Map<String, KnownWorker> byId = new LinkedHashMap<>();
+        workers.forEach(worker -> byId.put("w" + byId.size(), worker));
+        var table = new RouteTable(
+                "c", 1, 1, Optional.of(Partitioner.CRC16), Map.of(0, List.of("w0", "w1", "w2")), byId, List.of());
         for (int turn = 0; turn < 3; turn++) {
-            assertThat(new Router.Candidates.Known(workers, 3).rotated(turn, "us"))
+            assertThat(table.candidates(Scope.DEFAULT.target(KEY), turn, "us"))
                     .extracting(KnownWorker::region)
                     .containsExactly("us", "eu", "eu", "us");
         }

@@ -15,7 +15,9 @@ import io.quorate.client.http.StreamTransport;
 import io.quorate.client.http.WireReply;
 import io.quorate.client.http.WireRequest;
 import io.quorate.client.http.WorkerReplies;
+import io.quorate.client.protocol.Scope;
 import io.quorate.client.routing.KnownWorker;
+import io.quorate.client.routing.RouteTable;
 import io.quorate.client.routing.Router;
 import io.quorate.client.timing.Deadline;
 import io.quorate.client.timing.VirtualTiming;
@@ -26,7 +28,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,11 +50,11 @@ class ResumingWatchTest {
     private int invalidations;
     private int streamsClosed;
     private int timesClosed;
-    private Router.Candidates known = new Router.Candidates.Known(List.of(worker("w1"), worker("w2"), worker("w3")));
+    private Router.Routes known = RouteTable.of(List.of(worker("w1"), worker("w2"), worker("w3")));
 
     private static KnownWorker worker(String id) {
         return new KnownWorker(
-                Optional.of(id), Address.parse("http://" + id + ":1").orElseThrow());
+                Optional.of(id), Address.parse("http://" + id + ":1").orElseThrow(), "");
     }
 
     /** Returns the next scripted result, repeating the last one. */
@@ -68,13 +69,8 @@ class ResumingWatchTest {
 
     private final class ThreeWorkers implements Router {
         @Override
-        public Candidates candidates(Bytes key, Deadline deadline) {
+        public Routes routes(Deadline deadline) {
             return known;
-        }
-
-        @Override
-        public OptionalInt partition(Bytes key, Deadline deadline) {
-            return OptionalInt.empty();
         }
 
         @Override
@@ -121,10 +117,10 @@ class ResumingWatchTest {
             return open(address, request);
         };
         return new ResumingWatch(
-                new ResumingWatch.Context(new ThreeWorkers(), transport, settings, WireRequest.DEFAULT_DATABASE),
+                new ResumingWatch.Context(new ThreeWorkers(), transport, settings),
                 timing,
+                Scope.DEFAULT,
                 options,
-                PREFIX,
                 _ -> timesClosed++);
     }
 
@@ -248,7 +244,7 @@ class ResumingWatchTest {
 
     @Test
     void havingNoWorkersFailsImmediatelyUnlessThatMayChange() {
-        known = new Router.Candidates.None("no map", false);
+        known = new Router.Unavailable("no map", false);
         assertThat(end(run()).why()).isEqualTo(Refusal.unreached("no map"));
         assertThat(timing.nanoTime()).isEqualTo(beginNanos);
     }

@@ -12,7 +12,6 @@ import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.http.message.ProblemException;
-import io.vertx.core.http.HttpHeaders;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -83,10 +82,10 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
                         .formatted(sharded(), Key.text(prefix.stored()));
     }
 
-    /** Returns database 0 if it is worth a request. The Java client reports a miss without its detail. */
+    /** Returns database 0 if it is worth a request.  */
     private Optional<Database> first() {
-        boolean isRead = !calls.exchange().method().equals("HEAD")
-                && !"quorate-java".equals(calls.exchange().header(HttpHeaders.USER_AGENT));
+        boolean isRead =
+                !calls.exchange().method().equals("HEAD") && !calls.exchange().prefers("no-hint");
         return isWanted && isRead && calls.service().knowsRedisConfig() && sharded() != 0
                 ? Optional.of(calls.service().numbering().database(0))
                 : Optional.empty();

@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -189,6 +190,13 @@ public final class Exchange {
     public Optional<String> list(CharSequence name) {
         List<String> lines = request.headers().getAll(name);
         return lines.isEmpty() ? Optional.empty() : Optional.of(String.join(",", lines));
+    }
+
+    /** Whether the header {@code Prefer} has this preference (RFC 7240). */
+    public boolean prefers(String preference) {
+        return list("Prefer").stream()
+                .flatMap(all -> Stream.of(all.split(",", -1)))
+                .anyMatch(each -> each.strip().equalsIgnoreCase(preference));
     }
 
     public ChannelPipeline pipeline() {

@@ -30,16 +30,6 @@ public final class BatchOperation {
 
     private BatchOperation() {}
 
-    /**
-     * Returns the command with the item's name as its key.
-     *
-     * @param check may reject or normalize the value of a put
-     * @throws ProblemException if the item is invalid
-     */
-    public static Command of(JsonNode object, UnaryOperator<Value> check) {
-        return of(object, name -> name, check);
-    }
-
     /** Returns the number of the item's database, if it has its own. */
     public static OptionalInt database(JsonNode object) {
         JsonNode number = object.path("db");
@@ -50,8 +40,12 @@ public final class BatchOperation {
         return number.isMissingNode() ? OptionalInt.empty() : OptionalInt.of(number.intValue());
     }
 
-    /** @param keys returns the command's key for a name */
-    static Command of(JsonNode object, UnaryOperator<Bytes> keys, UnaryOperator<Value> check) {
+    /**
+     * @param keys returns the command's key for a name
+     * @param check may reject or normalize the value of a put
+     * @throws ProblemException if the item is invalid
+     */
+    public static Command of(JsonNode object, UnaryOperator<Bytes> keys, UnaryOperator<Value> check) {
         String op = object.path("op").isString() ? object.path("op").stringValue() : "";
         Set<String> members = MEMBERS.get(op);
         if (members == null) {

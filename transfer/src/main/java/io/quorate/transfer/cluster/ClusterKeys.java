@@ -9,16 +9,15 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.client.AllDatabases;
 import io.quorate.client.BulkResult;
 import io.quorate.client.ElementsResult;
+import io.quorate.client.KeyCodec;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
 import io.quorate.client.PageResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
 import io.quorate.client.ReadResult;
-import io.quorate.client.RecordsResult;
 import io.quorate.client.Refusal;
 import io.quorate.client.WriteResult;
 import io.quorate.client.protocol.ProblemBody;
@@ -30,18 +29,13 @@ import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.WholeKey;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -58,14 +52,10 @@ public final class ClusterKeys implements ClusterReads {
         Bytes key();
 
         /** Is called when the write is sent, so that a TTL starts then. */
-        Command command(Bytes name);
+        Command command();
 
         /** Replace the value of a put. */
         Optional<ElementSpool> elements();
-    }
-
-    private interface DatabaseCall<T, R> {
-        List<R> run(Database database, List<T> items) throws RequestFailedException;
     }
 
     private final QuorateClient client;
@@ -94,8 +84,36 @@ public final class ClusterKeys implements ClusterReads {
         return new Numbering(checked(client::shardedDatabase));
     }
 
-    public QuorateClient in(Database database) throws RequestFailedException {
-        return client.database(numbering().number(database));
+    private record StoredKeys(Numbering numbering) implements KeyCodec {
+        @Override
+        public int database(Bytes key) {
+            return numbering.number(Database.of(key));
+        }
+
+        @Override
+        public Bytes name(Bytes key) {
+            return Database.of(key).name(key);
+        }
+
+        @Override
+        public Bytes key(int database, Bytes name) {
+            return numbering.database(database).stored(name);
+        }
+    }
+
+    /** Returns the client whose keys are stored keys. */
+    private QuorateClient stored() throws RequestFailedException {
+        return client.allDatabases(new StoredKeys(numbering()));
+    }
+
+    /** Returns the client that lists and watches a scope.  */
+    public QuorateClient in(KeyPrefix scope) throws RequestFailedException {
+        return scope.spansDatabases() ? stored() : client.database(numbering().number(scope.database()));
+    }
+
+    /** Returns the stored key for a key that the client {@link #in} the scope has returned. */
+    public static Bytes storedKey(KeyPrefix scope, Bytes key) {
+        return scope.spansDatabases() ? key : scope.database().stored(key);
     }
 
     private static <T> T checked(Supplier<T> call) throws RequestFailedException {
@@ -106,34 +124,14 @@ public final class ClusterKeys implements ClusterReads {
         }
     }
 
-    /** Makes one call for each database, and returns the results in the order of the items. */
-    private static <T, R> List<R> byDatabase(List<T> items, Function<T, Bytes> key, DatabaseCall<T, R> call)
-            throws RequestFailedException {
-        Function<T, Database> database = key.andThen(Database::of);
-        Map<Database, Iterator<R>> results = new HashMap<>();
-        for (Map.Entry<Database, List<T>> group :
-                items.stream().collect(Collectors.groupingBy(database)).entrySet()) {
-            results.put(
-                    group.getKey(), call.run(group.getKey(), group.getValue()).iterator());
-        }
-        return items.stream()
-                .map(each -> Objects.requireNonNull(results.get(database.apply(each)))
-                        .next())
-                .toList();
-    }
-
     public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
-        return byDatabase(keys, key -> key, (database, own) -> switch (in(database)
-                .getRecords(own.stream().map(database::name).toList())) {
-            case RecordsResult.Records(List<Optional<Record>> records) -> records;
-            case RecordsResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
-        });
+        return checked(stored().getRecords(keys)::orThrow);
     }
 
     /** Returns false if that cannot be determined. */
     public boolean hasString(Bytes key) {
         try {
-            return in(Database.of(key)).get(Database.of(key).name(key)) instanceof ReadResult.Found;
+            return stored().get(key) instanceof ReadResult.Found;
         } catch (RequestFailedException unknown) {
             return false;
         }
@@ -141,16 +139,12 @@ public final class ClusterKeys implements ClusterReads {
 
     @Override
     public Optional<Record> libraries() throws RequestFailedException {
-        return switch (client.allDatabases().functions()) {
-            case ReadResult.Found found -> Optional.of(Record.of(found.value(), found.revision(), 0, Record.NEVER));
-            case ReadResult.Missing _ -> Optional.empty();
-            case ReadResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
-        };
+        return checked(client::functions).map(found -> Record.of(found.value(), found.revision(), 0, Record.NEVER));
     }
 
     /** Returns false unless they were {@link #unchanged}. */
     boolean replaceLibraries(Revision expected, Bytes dump) throws RequestFailedException {
-        return switch (client.allDatabases().putFunctions(dump, expected)) {
+        return switch (client.putFunctions(dump, expected)) {
             case WriteResult.Applied _ -> true;
             case WriteResult.ConditionFailed _ -> false;
             case WriteResult.NotApplied(Refusal why) -> throw RequestFailedException.of(why);
@@ -162,10 +156,7 @@ public final class ClusterKeys implements ClusterReads {
     public Map<Database, Bytes> indexes(KeyPrefix scope) throws RequestFailedException {
         Numbering numbers = numbering();
         Map<Database, Bytes> found = new TreeMap<>();
-        checked(() -> scope.spansDatabases()
-                        ? client.allDatabases().indexDefinitions()
-                        : client.allDatabases().indexDefinitions(numbers.number(scope.database())))
-                .forEach((number, catalog) -> found.put(numbers.database(number), catalog));
+        checked(in(scope)::indexDefinitions).forEach((number, catalog) -> found.put(numbers.database(number), catalog));
         return found;
     }
 
@@ -177,39 +168,27 @@ public final class ClusterKeys implements ClusterReads {
     /** Without {@link ListOptions#values}, the records have no values. */
     public Page list(KeyPrefix scope, ListOptions options) throws RequestFailedException {
         List<KeyedRecord> records = new ArrayList<>();
-        if (scope.spansDatabases()) {
-            AllDatabases.Page page = checked(() -> client.allDatabases().page(options));
-            for (AllDatabases.Item<ListedKey> each : page.items()) {
-                records.add(record(numbering().database(each.database()), each.item(), options));
-            }
-            return new Page(records, page.cursor());
-        }
-        PageResult.Page page = switch (in(scope.database()).page(options)) {
-            case PageResult.Page served -> served;
-            case PageResult.NotServed(Refusal why) -> throw RequestFailedException.of(why);
-        };
+        PageResult.Page page = checked(in(scope).page(options)::orThrow);
         for (ListedKey each : page.items()) {
-            records.add(record(scope.database(), each, options));
+            records.add(record(storedKey(scope, each.key()), each, options));
         }
         return new Page(records, page.cursor());
     }
 
-    private static KeyedRecord record(Database database, ListedKey listed, ListOptions options)
-            throws RequestFailedException {
+    private static KeyedRecord record(Bytes key, ListedKey listed, ListOptions options) throws RequestFailedException {
         Value value = options.values()
                 ? listed.value().orElseThrow(() -> RequestFailedException.of(ProblemBody.MALFORMED))
                 : Value.raw(Bytes.EMPTY, Value.OCTET_STREAM);
         return new KeyedRecord(
-                database.stored(listed.key()),
+                key,
                 Record.of(value, listed.revision(), 0, listed.expiresMillis().orElse(Record.NEVER)));
     }
 
     @Override
     public Optional<WholeKey> collection(Bytes key, Optional<String> snapshot) throws RequestFailedException {
-        QuorateClient database = in(Database.of(key));
-        Bytes name = Database.of(key).name(key);
+        QuorateClient stored = stored();
         ElementSpool elements = new ElementSpool();
-        ElementsResult first = database.elementsWithTtls(name, snapshot, Elements.MAX_LIMIT);
+        ElementsResult first = stored.elementsWithTtls(key, snapshot, Elements.MAX_LIMIT);
         ElementsResult result = first;
         while (result instanceof ElementsResult.Page page
                 && page.revision().equals(((ElementsResult.Page) first).revision())) {
@@ -219,7 +198,7 @@ public final class ClusterKeys implements ClusterReads {
                 Record record = Record.of(page.summary().toValue(), page.revision(), 0, expiresMillis);
                 return Optional.of(new WholeKey(key, record, Optional.of(elements)));
             }
-            result = database.elementsWithTtls(name, page.cursor(), Elements.MAX_LIMIT);
+            result = stored.elementsWithTtls(key, page.cursor(), Elements.MAX_LIMIT);
         }
         elements.close();
         return switch (result) {
@@ -233,26 +212,17 @@ public final class ClusterKeys implements ClusterReads {
     }
 
     /** Returns the result of each write. They are applied in any order, so their keys must be distinct. */
-    public <T extends Write> List<BulkResult> write(List<T> writes) throws RequestFailedException {
-        return byDatabase(writes, Write::key, (database, own) -> write(in(database), own));
-    }
-
-    private static Command command(Write write) {
-        return write.command(Database.of(write.key()).name(write.key()));
-    }
-
-    private static List<BulkResult> write(QuorateClient database, List<? extends Write> writes) {
+    public List<BulkResult> write(List<? extends Write> writes) throws RequestFailedException {
+        QuorateClient stored = stored();
         List<Command> small = writes.stream()
                 .filter(each -> each.elements().isEmpty())
-                .map(ClusterKeys::command)
+                .map(Write::command)
                 .toList();
-        Iterator<BulkResult> written = small.isEmpty()
-                ? Collections.emptyIterator()
-                : database.bulkWrite(small).iterator();
+        Iterator<BulkResult> written = stored.bulkWrite(small).iterator();
         AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
         Iterator<BulkResult> uploaded = writes.stream()
                 .filter(each -> each.elements().isPresent())
-                .gather(Gatherers.mapConcurrent(CONCURRENT_UPLOADS, each -> upload(database, each, failure)))
+                .gather(Gatherers.mapConcurrent(CONCURRENT_UPLOADS, each -> upload(stored, each, failure)))
                 .iterator();
         return writes.stream()
                 .map(each -> each.elements().isEmpty() ? written.next() : uploaded.next())
@@ -260,14 +230,14 @@ public final class ClusterKeys implements ClusterReads {
     }
 
     /** @param failure an error that is not caused by one key; later uploads do not wait for the same error */
-    private static BulkResult upload(QuorateClient database, Write write, AtomicReference<@Nullable Refusal> failure) {
+    private static BulkResult upload(QuorateClient stored, Write write, AtomicReference<@Nullable Refusal> failure) {
         Refusal earlier = failure.get();
         if (earlier != null) {
             return new BulkResult.NotApplied(earlier);
         }
-        Command.Put put = (Command.Put) command(write);
+        Command.Put put = (Command.Put) write.command();
         BulkResult result =
-                database.putCollection(put.key(), write.elements().orElseThrow(), put.condition(), put.lifetime());
+                stored.putCollection(put.key(), write.elements().orElseThrow(), put.condition(), put.lifetime());
         if (result instanceof BulkResult.Unknown(String detail)) {
             failure.set(Refusal.unreached(detail));
         } else if (result instanceof BulkResult.NotApplied(Refusal why) && !ProblemBody.isInvalidRequest(why)) {

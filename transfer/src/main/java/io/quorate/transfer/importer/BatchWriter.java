@@ -38,14 +38,14 @@ final class BatchWriter implements AutoCloseable {
         }
 
         @Override
-        public Command command(Bytes name) {
+        public Command command() {
             long expiresMillis = whole.record().expiresMillis();
             long ttlMillis = Math.max(1, expiresMillis - writer.clockMillis.getAsLong());
             Lifetime lifetime = writer.isRdbFile || ttlMillis > Lifetime.MAX_MILLIS
                     ? ClusterKeys.until(expiresMillis)
                     : new Lifetime.For(ttlMillis);
             Condition condition = writer.options.onlyAbsent() ? new Condition.Absent() : Condition.ALWAYS;
-            return new Command.Put(name, whole.record().value(), condition, lifetime);
+            return new Command.Put(key(), whole.record().value(), condition, lifetime);
         }
 
         @Override

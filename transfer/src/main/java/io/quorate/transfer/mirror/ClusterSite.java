@@ -6,7 +6,6 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
-import io.quorate.client.AllDatabases;
 import io.quorate.client.BulkResult;
 import io.quorate.client.Watch;
 import io.quorate.client.WatchEvent;
@@ -14,7 +13,6 @@ import io.quorate.client.WatchOptions;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
 import io.quorate.core.key.KeyPrefix;
-import io.quorate.core.key.Numbering;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
@@ -42,17 +40,8 @@ public record ClusterSite(String id, Cluster cluster) implements Site {
     /** Names each changed key, and nothing for a heartbeat, until it throws {@link WatchEndedException}. */
     void watch(KeyPrefix scope, Consumer<Optional<Bytes>> changes) throws RequestFailedException {
         WatchOptions options = WatchOptions.of(scope.name()).withoutValues();
-        Numbering numbering = cluster.keys().numbering();
-        if (scope.spansDatabases()) {
-            try (AllDatabases.Changes all =
-                    cluster.keys().client().allDatabases().watch(options)) {
-                all.forEach(each -> changes.accept(name(each.item())
-                        .map(name -> numbering.database(each.database()).stored(name))));
-            }
-        } else {
-            try (Watch watch = cluster.keys().in(scope.database()).watch(options)) {
-                watch.forEach(event -> changes.accept(name(event).map(scope.database()::stored)));
-            }
+        try (Watch watch = cluster.keys().in(scope).watch(options)) {
+            watch.forEach(event -> changes.accept(name(event).map(key -> ClusterKeys.storedKey(scope, key))));
         }
     }
 

@@ -25,11 +25,11 @@ interface Site {
     record Copy(Bytes key, Optional<Record> version, Revision expected, Optional<ElementSpool> elements)
             implements ClusterKeys.Write {
         @Override
-        public Command command(Bytes name) {
+        public Command command() {
             Condition unchanged = ClusterKeys.unchanged(expected);
             return version.<Command>map(record ->
-                            new Command.Put(name, record.value(), unchanged, ClusterKeys.until(record.expiresMillis())))
-                    .orElseGet(() -> new Command.Delete(name, unchanged));
+                            new Command.Put(key, record.value(), unchanged, ClusterKeys.until(record.expiresMillis())))
+                    .orElseGet(() -> new Command.Delete(key, unchanged));
         }
     }
 

@@ -136,7 +136,7 @@ final class FakeCluster implements AutoCloseable {
         } else if (tooLarge.test(body)) {
             respond(exchange, 413, problem("value-too-large", "not_applied"));
         } else {
-            respond(exchange, 200, (body.isEmpty() ? page(target) : batch(database(target), body)).toString());
+            respond(exchange, 200, (body.isEmpty() ? page(target) : batch(body)).toString());
         }
     }
 
@@ -218,12 +218,12 @@ final class FakeCluster implements AutoCloseable {
         return "";
     }
 
-    private JsonNode batch(Database database, String body) {
+    private JsonNode batch(String body) {
         JsonNode requested = MAPPER.readTree(body).path("items");
         ObjectNode response = MAPPER.createObjectNode();
         ArrayNode results = response.putArray("items");
         requested.forEach(item -> results.add(items.apply(Optional.of((ObjectNode) item))
-                .map(each -> write(database, each))
+                .map(each -> write(NUMBERING.database(each.path("db").asInt(0)), each))
                 .orElseGet(() -> result(503, problem("no-quorum", "not_applied")))));
         return response;
     }
@@ -251,7 +251,7 @@ final class FakeCluster implements AutoCloseable {
             return result(412, problem("condition-failed", "not_applied"));
         }
         ObjectNode stored = item.deepCopy();
-        List.of("op", "key", "keyBase64", "ifNoneMatch").forEach(stored::remove);
+        List.of("op", "db", "key", "keyBase64", "ifNoneMatch").forEach(stored::remove);
         if (stored.has("ttl")) {
             long remainingMillis =
                     Long.parseLong(stored.remove("ttl").asString("").replace("ms", ""));

@@ -6,10 +6,8 @@ import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.key.BulkClient;
-import io.quorate.client.AllDatabases;
 import io.quorate.client.ListOptions;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.QuorateException;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.key.Numbering;
@@ -20,7 +18,9 @@ import io.quorate.storage.backup.Catalog;
 import io.quorate.storage.backup.Replay;
 import io.quorate.storage.backup.RestorePoints;
 import io.quorate.transfer.admin.AdminClient;
+import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
+import io.quorate.transfer.cluster.ClusterKeys;
 import io.quorate.transfer.importer.ImportCounts;
 import io.quorate.transfer.importer.ImportInput;
 import io.quorate.transfer.importer.ImportOptions;
@@ -147,10 +147,10 @@ public final class RestoreCommand extends AdminCommand {
     /** A user who may restore need not be allowed to list keys. */
     private boolean isEmpty() throws CommandFailedException {
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
-            AllDatabases.Page page =
-                    client.allDatabases().page(ListOptions.of("").pageSize(1));
-            return page.items().isEmpty() && page.cursor().isEmpty();
-        } catch (QuorateException unknown) {
+            var page = new ClusterKeys(client)
+                    .list(KeyPrefix.ALL, ListOptions.of("").pageSize(1));
+            return page.records().isEmpty() && page.cursor().isEmpty();
+        } catch (RequestFailedException unknown) {
             return false;
         }
     }

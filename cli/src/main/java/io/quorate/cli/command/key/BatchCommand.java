@@ -1,15 +1,17 @@
 package io.quorate.cli.command.key;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.KeyCalls;
-import io.quorate.client.AllDatabases;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
+import io.quorate.client.KeyCodec;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.transaction.CommitResult;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -95,10 +96,9 @@ public final class BatchCommand extends KeyClientCommand {
     private Optional<RequestFailedException> sendIndependent(QuorateClient client, List<BatchInput.Entry> entries)
             throws CommandFailedException {
         List<BatchItem> items = entries.stream().map(BatchInput.Entry::item).toList();
-        List<AllDatabases.Item<BatchItem>> numbered = numbered(client, entries, BatchInput.Entry::item);
-        List<BatchItemResult> results = KeyCalls.batch(() -> !numbered.isEmpty()
-                ? client.allDatabases().batch(numbered, idempotencyKey())
-                : idempotencyKey == null ? client.batch(items) : client.batch(items, idempotencyKey));
+        Sent sent = sent(client, entries);
+        List<BatchItemResult> results = KeyCalls.batch(() -> sent.client()
+                .batch(sent.entries().stream().map(BatchInput.Entry::item).toList(), idempotencyKey()));
         Optional<RequestFailedException> firstFailure = Optional.empty();
         for (int i = 0; i < items.size(); i++) {
             ItemLine line = ItemLine.of(items.get(i), results.get(i));
@@ -114,20 +114,42 @@ public final class BatchCommand extends KeyClientCommand {
         return firstFailure;
     }
 
-    /** Returns the items with their databases, or none if all are in that of the client. */
-    private <T> List<AllDatabases.Item<T>> numbered(
-            QuorateClient client, List<BatchInput.Entry> entries, Function<BatchInput.Entry, T> item)
-            throws CommandFailedException {
+    private record Sent(QuorateClient client, List<BatchInput.Entry> entries) {}
+
+    /** A key is the number of its database in one byte, and then its name. */
+    private record Numbered() implements KeyCodec {
+        @Override
+        public int database(Bytes key) {
+            return Byte.toUnsignedInt(key.at(0));
+        }
+
+        @Override
+        public Bytes name(Bytes key) {
+            return key.view(1, key.length());
+        }
+
+        @Override
+        public Bytes key(int database, Bytes name) {
+            return BytePacker.join(List.of(Bytes.wrap(new byte[] {(byte) database}), name));
+        }
+    }
+
+    /** If an item has its own database, the keys of all items get their numbers. */
+    private Sent sent(QuorateClient client, List<BatchInput.Entry> entries) throws CommandFailedException {
         if (entries.stream().allMatch(each -> each.database().isEmpty())) {
-            return List.of();
+            return new Sent(client, entries);
         }
         Optional<Integer> given = database.number();
         int fallback = given.isPresent()
                 ? given.get()
                 : new ClusterKeys(client).numbering().sharded();
-        return entries.stream()
-                .map(each -> new AllDatabases.Item<>(each.database().orElse(fallback), item.apply(each)))
-                .toList();
+        KeyCodec keys = new Numbered();
+        return new Sent(
+                client.allDatabases(keys),
+                entries.stream()
+                        .map(each -> each.withKey(keys.key(
+                                each.database().orElse(fallback), each.item().key())))
+                        .toList());
     }
 
     private String idempotencyKey() {
@@ -137,12 +159,15 @@ public final class BatchCommand extends KeyClientCommand {
     private Optional<RequestFailedException> sendAtomic(QuorateClient client, List<BatchInput.Entry> entries)
             throws CommandFailedException {
         List<Command> commands = entries.stream().map(BatchInput.Entry::command).toList();
-        List<AllDatabases.Item<Command>> numbered = numbered(client, entries, BatchInput.Entry::command);
+        Sent sent = sent(client, entries);
         try {
             WriteOptions options = WriteOptions.defaults().idempotencyKey(idempotencyKey());
-            CommitResult.Applied applied = KeyCalls.commit(() -> numbered.isEmpty()
-                    ? client.commit(commands, options)
-                    : client.allDatabases().commit(numbered, options));
+            CommitResult.Applied applied = KeyCalls.commit(() -> sent.client()
+                    .commit(
+                            sent.entries().stream()
+                                    .map(BatchInput.Entry::command)
+                                    .toList(),
+                            options));
             for (int i = 0; i < commands.size(); i++) {
                 ItemLine line = ItemLine.of(commands.get(i), applied.items().get(i));
                 out.print(line.text(), line.json());

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -53,7 +54,12 @@ final class BatchInput implements AutoCloseable {
     record Request(List<Entry> entries, boolean atomic) {}
 
     /** @param database its own, if it has the member {@code db} */
-    record Entry(Optional<Integer> database, BatchItem item) {
+    record Entry(Optional<Integer> database, BatchItem item, JsonNode json) {
+        /** Returns the entry with another key in place of its name. */
+        Entry withKey(Bytes key) {
+            return new Entry(database, parse(json, _ -> key), json);
+        }
+
         Command command() {
             return switch (item) {
                 case BatchItem.Write(Command command) -> command;
@@ -193,13 +199,7 @@ final class BatchInput implements AutoCloseable {
             }
         }
         try {
-            BatchItem item = switch (BatchOperation.of(members, value -> value)) {
-                case Command.Get(Bytes key, Condition condition) ->
-                    condition.equals(Condition.ALWAYS)
-                            ? new BatchItem.Read(key)
-                            : new BatchItem.Write(new Command.Get(key, condition));
-                case Command command -> new BatchItem.Write(command);
-            };
+            BatchItem item = parse(members, name -> name);
             if (item.key().length() > Limits.MAX_KEY_BYTES) {
                 throw invalidItem("is invalid: The key has " + item.key().length() + " bytes; the limit is "
                         + Limits.MAX_KEY_BYTES);
@@ -207,10 +207,17 @@ final class BatchInput implements AutoCloseable {
             Optional<Integer> database =
                     BatchOperation.database(members).stream().boxed().findFirst();
             items++;
-            return new Entry(database, item);
+            return new Entry(database, item, members);
         } catch (ProblemException invalid) {
             throw invalidItem("is invalid: " + invalid.detail().replaceFirst("\\.$", ""));
         }
+    }
+
+    private static BatchItem parse(JsonNode json, UnaryOperator<Bytes> keys) {
+        Command command = BatchOperation.of(json, keys, value -> value);
+        return command instanceof Command.Get && command.condition().equals(Condition.ALWAYS)
+                ? new BatchItem.Read(command.key())
+                : new BatchItem.Write(command);
     }
 
     /** Quotes a list of revisions. HTTP would ignore a malformed one, and so change the condition. */

@@ -33,8 +33,13 @@ class BatchInputTest {
         for (Bytes file :
                 List.of(Bytes.utf8(content), Bytes.wrap(("\uFEFF" + content).getBytes(StandardCharsets.UTF_16LE)))) {
             try (BatchInput input = new BatchInput(() -> new ByteArrayInputStream(file.toArray()), false, "")) {
-                assertThat(input.next())
-                        .hasValue(new BatchInput.Request(List.of(new BatchInput.Entry(Optional.empty(), item)), false));
+                assertThat(input.next()).hasValueSatisfying(request -> {
+                    assertThat(request.atomic()).isFalse();
+                    assertThat(request.entries())
+                            .singleElement()
+                            .returns(item, BatchInput.Entry::item)
+                            .returns(Optional.empty(), BatchInput.Entry::database);
+                });
                 assertThat(input.next()).isEmpty();
             }
         }
