@@ -322,12 +322,13 @@ class AccessHttpTest {
     }
 
     @Test
-    void aForbiddenKeyListingIsRejectedBeforeAWorkerIsQueried() throws IOException {
+    void theWorkerRejectsAForbiddenKeyListingOfTheConsole() throws IOException {
         access.update(RULES.withRole("reader", List.of(new Grant(Grant.Kind.READ, "app/"))));
+        controllerService.workers.add(ClusterSamples.worker("w1", "http://127.0.0.1:" + worker, WorkerView.Status.UP));
 
-        assertThat(status(controller, "/ui/api/keys get", basic("ann", "secret")))
+        assertThat(status(controller, "/ui/api/keys?worker=w1 get", basic("ann", "secret")))
                 .isEqualTo(403);
-        assertThat(audited).containsExactly("refused ann GET /ui/api/keys forbidden");
+        assertThat(audited).containsExactly("refused ann list '' in database 0 forbidden");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.quorate.core.port.ControllerService.ReplicaView;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.platform.threads.Waiting;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the API of the web UI. */
 class UiHttpTest {
@@ -205,54 +207,45 @@ class UiHttpTest {
                 "/ui/api/kv/%",
                 "/ui/api/kv/k?w=1",
                 "/ui/api/kv/k?consistency=x",
-                "/ui/api/keys?limit=x"
+                "/ui/api/keys",
+                "/ui/api/keys?worker=w1&limit=x"
             })
     void invalidRequestsAreRejected(String target) throws IOException {
         assertThat(send(port, "GET", target).status()).isEqualTo(400);
     }
 
     @Test
-    void keysOfAllWorkersAreMergedAndPaged() throws IOException {
+    void theKeysOfTheNamedWorkerArePaged() throws IOException {
         for (int i = 0; i < 40; i++) {
             Bytes key = i == 7 ? Bytes.wrap(new byte[] {-1}) : Bytes.utf8("k" + i);
-            if (i % 3 != 0) {
-                first.store(key, Value.json("v"), new Revision(1, i));
-            }
-            if (i % 3 != 1) {
-                second.store(key, Value.json("v"), new Revision(1, i));
-            }
+            (i < 30 ? second : first).store(key, Value.json("v"), new Revision(1, i));
         }
-        java.util.Set<String> seen = new java.util.LinkedHashSet<>();
+        List<String> seen = new ArrayList<>();
         String cursor = "";
         do {
-            ReceivedResponse page = send(port, "GET", "/ui/api/keys?limit=7" + cursor);
-            page.json()
-                    .path("keys")
-                    .forEach(key -> assertThat(seen.add(key.toString())).isTrue());
-            cursor = page.json().has("cursor")
-                    ? "&cursor=" + page.json().path("cursor").stringValue()
-                    : "";
+            JsonNode page =
+                    send(port, "GET", "/ui/api/keys?worker=w2&limit=7" + cursor).json();
+            page.path("keys").forEach(key -> seen.add(key.toString()));
+            cursor = page.has("cursor") ? "&cursor=" + page.path("cursor").stringValue() : "";
         } while (!cursor.isEmpty());
-        assertThat(seen).hasSize(40).contains("\"k0\"", "\"k39\"", "{\"keyBase64\":\"/w==\"}");
-        assertThat(send(port, "GET", "/ui/api/keys?worker=w1&prefix=k1")
+
+        assertThat(seen).hasSize(30).doesNotHaveDuplicates().contains("\"k0\"", "\"k29\"", "{\"keyBase64\":\"/w==\"}");
+        assertThat(send(port, "GET", "/ui/api/keys?worker=w2&prefix=k1")
                         .json()
                         .path("count")
                         .intValue())
-                .isEqualTo((int) first.records.keySet().stream()
-                        .filter(key -> key.startsWith(Bytes.utf8("k1")))
-                        .count());
+                .isEqualTo(11);
+        lose(1, WorkerView.Status.UP);
+        assertThat(send(port, "GET", "/ui/api/keys?worker=w2").status()).isEqualTo(503);
     }
 
-    @Test
-    void aListingNamesTheWorkersThatDidNotRespond() throws IOException {
-        second.store(Bytes.utf8("k"), Value.json("v"), new Revision(1, 1));
-        lose(0, WorkerView.Status.UP);
-        ReceivedResponse partial = send(port, "GET", "/ui/api/keys");
-        assertThat(partial.text()).isEqualTo("{\"keys\":[\"k\"],\"count\":1,\"withoutAnswerOf\":[\"w1\"]}");
-        assertThat(send(port, "GET", "/ui/api/keys?worker=w1").status()).isEqualTo(503);
-
-        lose(0, WorkerView.Status.DOWN);
-        assertThat(send(port, "GET", "/ui/api/keys").text()).isEqualTo(partial.text());
+    @ParameterizedTest
+    @ValueSource(strings = {"/ui/api/kv/k HTTP/1.1", "/ui/api/kv/k\r"})
+    void aTargetInABodyCannotEndTheForwardedRequestLine(String target) throws IOException {
+        assertThat(sendBody(port, "POST", "/request", target, "Quorate-Method: GET")
+                        .text())
+                .contains(":bad-request", "a space or a control character");
+        assertThat(first.reads).isEmpty();
     }
 
     @Test

@@ -85,18 +85,22 @@ class UiListingHttpTest {
         assertThat(HttpFixture.putJson(port, "/ui/api/kv/?emptyKey=true&db=2", "{\"value\":1}")
                         .status())
                 .isEqualTo(201);
-        String padded = "/ui/api/kv?db=2" + "&".repeat(30_000);
+        String padded = "/ui/api/kv/" + "k".repeat(30_000) + "?db=2";
 
         assertThat(send(port, "PATCH", "/ui/api/kv/?emptyKey=true&db=2&ttl=1h", json)
                         .status())
                 .isEqualTo(200);
-        assertThat(send(port, "GET", "/ui/api/keys?db=2").json().path("keys").toString())
-                .isEqualTo("[\"\"]");
-        assertThat(send(port, "GET", "/ui/api/keys").json().path("keys")).hasSize(6);
-        assertThat(HttpFixture.sendBody(port, "POST", "/request", padded, "Quorate-Method: GET")
+        assertThat(send(port, "GET", "/ui/api/keys?worker=w1&db=2")
                         .json()
-                        .findValuesAsString("key"))
-                .containsExactly("");
+                        .path("keys")
+                        .toString())
+                .isEqualTo("[\"\"]");
+        assertThat(send(port, "GET", "/ui/api/keys?worker=w1").json().path("keys"))
+                .hasSize(6);
+        assertThat(HttpFixture.sendBody(port, "POST", "/request", padded, "Quorate-Method: GET")
+                        .text())
+                .contains(":key-not-found");
+        assertThat(worker.reads.getLast().key()).isEqualTo(new Database(2).stored(Bytes.utf8("k".repeat(30_000))));
     }
 
     @Test
@@ -122,7 +126,7 @@ class UiListingHttpTest {
                 "?cursor=x",
                 "?values=some",
                 "?count=true&limit=1",
-                "?worker=w1",
+                "?worker=w9",
                 "?delimiters=%C3%A4",
                 "?count&delimiters=:"
             })

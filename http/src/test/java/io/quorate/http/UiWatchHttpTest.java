@@ -13,7 +13,7 @@ import io.quorate.api.Value;
 import io.quorate.api.WatchOutcome;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.port.ControllerService.WorkerView;
-import io.quorate.http.controller.StreamProxy;
+import io.quorate.http.controller.Relay;
 import io.quorate.platform.threads.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
@@ -185,6 +185,15 @@ class UiWatchHttpTest {
     }
 
     @Test
+    void theTimeoutEndsWithTheHeaders() {
+        int impatient = fixture.controller(controller, HttpFixture.settings().withRequestTimeoutMillis(1_000));
+        var response = watch(impatient, WATCH + "?duration=2s");
+        begin(first);
+
+        assertThat(response.join().body()).hasSize(2).allMatch(line -> line.contains("heartbeat"));
+    }
+
+    @Test
     void aWatchWhoseWorkerIsLostIsAbortedNotCompleted() {
         Iterator<String> lines = begun(first);
         fixture.closeWorkers();
@@ -244,10 +253,10 @@ class UiWatchHttpTest {
         int patient = fixture.controller(controller, HttpFixture.settings().withRequestTimeoutMillis(20_000));
         List<RawConnection> connections = new ArrayList<>();
         try {
-            for (int i = 0; i < StreamProxy.MAX_STREAMS; i++) {
+            for (int i = 0; i < Relay.MAX_STREAMS; i++) {
                 connections.add(new RawConnection(patient).send(HttpFixture.head("GET", WATCH) + "\r\n"));
             }
-            Waiting.until(() -> fixture.openWatches() == StreamProxy.MAX_STREAMS);
+            Waiting.until(() -> fixture.openWatches() == Relay.MAX_STREAMS);
             ReceivedResponse refused = send(patient, "GET", WATCH);
             assertThat(refused.status()).isEqualTo(503);
             assertThat(refused.header("Retry-After")).isPresent();

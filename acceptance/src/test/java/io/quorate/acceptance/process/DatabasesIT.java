@@ -113,7 +113,7 @@ class DatabasesIT {
         assertThat(http.send("w2", "GET", "/kv/user:42").text()).contains("but it does in database 0. Add db=0.");
         assertThat(http.send("w2", "GET", "/kv?prefix=user:").text()).contains("but some in database 0 do");
         assertThat(http.send("c1", "GET", "/ui/api/kv?db=0&count=true").text()).isEqualTo("{\"count\":1}");
-        assertThat(http.send("c1", "GET", "/ui/api/keys?db=0").text()).contains("\"keys\":[\"user:42\"]");
+        assertThat(http.send("c1", "GET", "/ui/api/keys?db=0&worker=w1").text()).contains("\"keys\":[\"user:42\"]");
         assertThat(http.send("c1", "GET", "/map?key=user:42&db=0").text()).contains("\"key\":\"user:42\"");
 
         assertThat(client.deletePrefix(Bytes.EMPTY, Optional.empty()).orThrow().count())

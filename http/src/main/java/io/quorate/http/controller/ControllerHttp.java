@@ -35,6 +35,7 @@ import io.quorate.http.outgoing.NodeHttpClient;
 import io.quorate.platform.heap.ClientMemory;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ public final class ControllerHttp {
     private final Probes probes;
     private final ControllerService service;
     private final NodeHttpClient upstream;
-    private final StreamProxy streams;
+    private final Relay relay;
     private final ActiveControllerProxy proxy;
     private final Routes table;
     private final HttpListener listener;
@@ -93,8 +94,8 @@ public final class ControllerHttp {
             Supplier<String> scrape,
             RequestMeter meter) {
         this.upstream = new NodeHttpClient(vertx, dialer, settings.requestTimeoutMillis(), MAX_UPSTREAM_RESPONSE_BYTES);
-        this.streams = new StreamProxy(vertx, context, dialer, settings.requestTimeoutMillis());
-        this.proxy = new ActiveControllerProxy(service, controllers, upstream, settings);
+        this.relay = new Relay(vertx, dialer, upstream, settings);
+        this.proxy = new ActiveControllerProxy(service, relay, new QuorumDiagnosis(controllers, upstream));
         this.cluster = new ClusterHandler(service, controllers);
         RedisConfigChanges redisChanges = new RedisConfigChanges(service, upstream);
         this.redis = new RedisHandler(service, upstream, redisChanges);
@@ -178,7 +179,7 @@ public final class ControllerHttp {
 
     private List<Route> consoleRoutes(BackupHandler backup) {
         var login = new UiLoginHandler(settings.access(), service);
-        var uiKv = new UiKvHandler(service, upstream, streams, settings);
+        Consumer<Exchange> worker = active(new WorkerProxy(service, relay)::handle);
         return List.of(
                 post("/ui/api/sign-in", NONE, active(login::signIn)),
                 post("/ui/api/sign-out", AUTHENTICATED, active(login::signOut)),
@@ -187,26 +188,23 @@ public final class ControllerHttp {
                 get("/ui/api/events", MONITOR, active(cluster::events)),
                 get("/ui/api/overview", MONITOR, active(monitor::overview)),
                 get("/ui/api/backup", MONITOR, active(backup::overview)),
-                get("/ui/api/keys", AUTHENTICATED, active(new UiKeysHandler(service, upstream, settings)::handle)),
-                get("/ui/api/kv", AUTHENTICATED, active(uiKv::list)),
-                delete("/ui/api/kv", AUTHENTICATED, active(uiKv::deleteAll)),
-                getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::get)),
-                put("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::put)),
-                patch("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::expire)),
-                delete("/ui/api/kv/{key}", AUTHENTICATED, active(uiKv::delete)),
-                getWithoutHead("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::elements)),
-                put("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),
-                post("/ui/api/collections/{key}", AUTHENTICATED, active(uiKv::putElements)),
-                getWithoutHead("/ui/api/indexes", AUTHENTICATED, active(uiKv::indexes)),
-                post("/ui/api/search", AUTHENTICATED, active(uiKv::search)),
-                getWithoutHead(
-                        "/ui/api/watch",
-                        AUTHENTICATED,
-                        exchange -> proxy.activeStream(exchange, streams, uiKv::watch)));
+                get("/ui/api/keys", AUTHENTICATED, worker),
+                get("/ui/api/kv", AUTHENTICATED, worker),
+                delete("/ui/api/kv", AUTHENTICATED, worker),
+                getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, worker),
+                put("/ui/api/kv/{key}", AUTHENTICATED, worker),
+                patch("/ui/api/kv/{key}", AUTHENTICATED, worker),
+                delete("/ui/api/kv/{key}", AUTHENTICATED, worker),
+                getWithoutHead("/ui/api/collections/{key}", AUTHENTICATED, worker),
+                put("/ui/api/collections/{key}", AUTHENTICATED, worker),
+                post("/ui/api/collections/{key}", AUTHENTICATED, worker),
+                getWithoutHead("/ui/api/indexes", AUTHENTICATED, worker),
+                post("/ui/api/search", AUTHENTICATED, worker),
+                getWithoutHead("/ui/api/watch", AUTHENTICATED, worker));
     }
 
     private void withLongUrl(Exchange exchange) {
-        LongUrls.handle(exchange, table, settings.maxJsonBodyBytes());
+        LongUrls.handle(exchange, table, relay.maxBodyBytes());
     }
 
     private void rollout(Exchange exchange) {
@@ -253,7 +251,11 @@ public final class ControllerHttp {
 
     /** Aborts watches, stops accepting requests, waits up to {@code grace} for those in flight, and closes. */
     public Future<Void> close(Duration grace) {
-        context.runOnContext(_ -> monitor.stop());
-        return streams.close().eventually(() -> listener.close(grace)).eventually(upstream::close);
+        Promise<Void> aborted = Promise.promise();
+        context.runOnContext(_ -> {
+            monitor.stop();
+            relay.close().onComplete(aborted);
+        });
+        return aborted.future().eventually(() -> listener.close(grace)).eventually(upstream::close);
     }
 }

@@ -5,9 +5,11 @@ import io.quorate.http.outgoing.ControllerHealth;
 import io.quorate.http.outgoing.NodeHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -40,37 +42,23 @@ final class QuorumDiagnosis {
     }
 
     private Future<Optional<String>> probeAll(List<Controller> members) {
-        List<Future<Optional<String>>> probes = members.stream()
-                .filter(member -> !member.id().equals(group.self().id()))
-                .map(this::probe)
-                .toList();
-        if (probes.isEmpty()) {
-            return Future.succeededFuture(Optional.empty());
-        }
-        return Future.all(probes)
-                .map(_ -> Optional.of(text(
-                        members,
-                        probes.stream()
-                                .flatMap(probe -> probe.result().stream())
-                                .toList())));
-    }
-
-    /** Returns a description of the member and its failure; empty if it responds. */
-    private Future<Optional<String>> probe(Controller member) {
-        Promise<NodeHttpClient.Result> response = Promise.promise();
-        upstream.send(
-                NodeHttpClient.Request.get(
-                        member.address(), "/health", Map.of(NodeHttpClient.FORWARDED, "1"), PROBE_MILLIS),
-                response::complete);
-        return response.future()
-                .map(result ->
-                        failure(member, result).map(why -> member.id() + " at " + member.address() + " (" + why + ")"));
+        Map<String, NodeHttpClient.Request> requests = new TreeMap<>();
+        members.forEach(member -> requests.put(member.id(), ControllerHealth.request(member.address(), PROBE_MILLIS)));
+        requests.remove(group.self().id());
+        Promise<Map<String, NodeHttpClient.Result>> probed = Promise.promise();
+        upstream.sendAll(requests, Optional::of, probed::complete);
+        return probed.future().map(results -> {
+            List<String> missing = new ArrayList<>();
+            members.forEach(member -> Optional.ofNullable(results.get(member.id()))
+                    .flatMap(result -> failure(member, result))
+                    .ifPresent(why -> missing.add(member.id() + " at " + member.address() + " (" + why + ")")));
+            return results.isEmpty() ? Optional.empty() : Optional.of(text(members, missing));
+        });
     }
 
     private static Optional<String> failure(Controller member, NodeHttpClient.Result response) {
         return switch (response) {
-            case NodeHttpClient.Result.NotSent(String detail) -> Optional.of(detail);
-            case NodeHttpClient.Result.Lost(String detail) -> Optional.of(detail);
+            case NodeHttpClient.Result.Failure failure -> Optional.of(failure.detail());
             case NodeHttpClient.Result.Response _ ->
                 ControllerHealth.read(response)
                                 .filter(health -> health.id().equals(member.id()) && health.member())

@@ -155,13 +155,18 @@ public final class Exchange {
         return target.path();
     }
 
-    /** Returns another path with this request's query string. */
-    public String withQuery(String otherPath) {
-        return target.query().isEmpty() ? otherPath : otherPath + "?" + target.query();
+    /** Returns the path and the query as they were sent. */
+    public String target() {
+        return target.query().isEmpty() ? path() : path() + "?" + target.query();
     }
 
     public Query query(List<String> supported) {
-        return Query.parse(target.query(), supported);
+        return anyQuery().limitedTo(supported);
+    }
+
+    /** Parses a query that another node validates. */
+    public Query anyQuery() {
+        return Query.parse(target.query());
     }
 
     @Nullable public String header(CharSequence name) {

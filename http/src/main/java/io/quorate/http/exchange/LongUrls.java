@@ -35,11 +35,16 @@ public final class LongUrls {
         }
         exchange.readBody((int) Math.min(Integer.MAX_VALUE / 2, MAX_TARGET_BYTES + maxBodyBytes), body -> {
             int end = 0;
-            while (end < Math.min(body.length(), MAX_TARGET_BYTES) && body.at(end) != '\n') {
+            while (end < Math.min(body.length(), MAX_TARGET_BYTES) && Byte.toUnsignedInt(body.at(end)) > ' ') {
                 end++;
             }
             if (end == MAX_TARGET_BYTES) {
                 throw ProblemException.of(Problem.KEY_TOO_LARGE, "The URL is too long for any valid key.");
+            }
+            // A controller forwards the target in a request line, which such a byte would end.
+            if (end < body.length() && body.at(end) != '\n') {
+                throw ProblemException.badRequest(
+                        "The URL has a space or a control character. Percent-encode it, and end the URL with a line feed.");
             }
             String target = new String(body.view(0, end).toArray(), StandardCharsets.ISO_8859_1);
             Bytes rest = body.view(Math.min(end + 1, body.length()), body.length());

@@ -3,14 +3,14 @@ package io.quorate.http.message;
 import io.quorate.api.Bytes;
 import io.quorate.platform.text.Urls;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The query parameters of a request. Unknown and duplicate parameters are rejected. */
+/** The query parameters of a request. Duplicate parameters are rejected. */
 public final class Query {
     private static final Query EMPTY = new Query(Map.of());
     private static final Pattern INTEGER = Pattern.compile("\\d{1,9}");
@@ -21,15 +21,12 @@ public final class Query {
         this.parameters = parameters;
     }
 
-    /**
-     * @param raw the encoded query string, without the question mark
-     * @param supported the parameters that the endpoint supports
-     */
-    public static Query parse(String raw, List<String> supported) {
+    /** @param raw the encoded query string, without the question mark */
+    public static Query parse(String raw) {
         if (raw.isEmpty()) {
             return EMPTY;
         }
-        Map<String, Bytes> parameters = new TreeMap<>();
+        Map<String, Bytes> parameters = new LinkedHashMap<>();
         for (String part : raw.split("&", -1)) {
             if (part.isEmpty()) {
                 continue;
@@ -42,21 +39,26 @@ public final class Query {
                         + " hexadecimal digits, and special characters must be encoded.");
             }
             String text = text(name.get());
-            if (!supported.contains(text)) {
-                throw ProblemException.badRequest(unknown(text, supported));
-            }
+
             if (parameters.put(text, value.get()) != null) {
-                throw ProblemException.badRequest("Parameter " + text + " is specified more than once.");
+                throw ProblemException.badRequest(
+                        "Parameter " + ProblemException.abbreviate(text) + " is specified more than once.");
             }
         }
         return new Query(parameters);
     }
 
-    private static String unknown(String name, List<String> supported) {
-        String shown = ProblemException.abbreviate(name);
-        return supported.isEmpty()
-                ? "Unknown parameter '" + shown + "'. This path takes no parameters."
-                : "Unknown parameter '" + shown + "'. Supported parameters: " + String.join(", ", supported) + ".";
+    /** Returns this query, or rejects the request if it has any other parameter. */
+    public Query limitedTo(List<String> supported) {
+        for (String name : parameters.keySet()) {
+            if (!supported.contains(name)) {
+                throw ProblemException.badRequest("Unknown parameter '" + ProblemException.abbreviate(name) + "'. "
+                        + (supported.isEmpty()
+                                ? "This path takes no parameters."
+                                : "Supported parameters: " + String.join(", ", supported) + "."));
+            }
+        }
+        return this;
     }
 
     public Optional<Bytes> bytes(String name) {
@@ -93,12 +95,13 @@ public final class Query {
                 + ", not '" + ProblemException.abbreviate(text.get()) + "'.");
     }
 
-    /** Returns those of the named parameters that are present, after a question mark, for forwarding. */
-    public String encode(List<String> names) {
-        String given = names.stream()
-                .flatMap(name -> bytes(name).stream().map(value -> name + "=" + Urls.encode(value)))
+    /** Returns the other parameters after a question mark, for forwarding. */
+    public String encodeWithout(String omitted) {
+        String others = parameters.entrySet().stream()
+                .filter(each -> !each.getKey().equals(omitted))
+                .map(each -> Urls.encode(each.getKey()) + "=" + Urls.encode(each.getValue()))
                 .collect(Collectors.joining("&"));
-        return given.isEmpty() ? "" : "?" + given;
+        return others.isEmpty() ? "" : "?" + others;
     }
 
     private static String text(Bytes bytes) {

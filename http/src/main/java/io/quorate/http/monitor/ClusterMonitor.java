@@ -9,24 +9,19 @@ import io.quorate.core.cluster.AlignedTicks;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
-import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.key.Database;
 import io.quorate.core.port.ControllerService;
 import io.quorate.http.exchange.Certificates;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.outgoing.NodeHttpClient;
+import io.quorate.http.outgoing.NodeHttpClient.Request;
 import io.quorate.platform.fault.InjectedFaults;
 import io.vertx.core.Vertx;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /**
  * Serves {@code /ui/api/overview} and {@code /admin/activity}. A standby polls the workers too, so that it has their
@@ -93,12 +88,15 @@ public final class ClusterMonitor {
 
     private void poll() {
         if (ticks++ % ticksPerPoll() == 0) {
-            askAll(
-                    service.map().workers(),
-                    worker -> LoopId.of(worker).isFirst()
-                            ? "/stats"
-                            : "/stats?loop=" + LoopId.of(worker).number(),
-                    Map.of(),
+            Map<String, Request> requests = new TreeMap<>();
+            service.map().workers().forEach((worker, address) -> {
+                String target = LoopId.of(worker).isFirst()
+                        ? "/stats"
+                        : "/stats?loop=" + LoopId.of(worker).number();
+                requests.put(worker, Request.get(address.http(), target, Map.of(), TIMEOUT_MILLIS));
+            });
+            upstream.sendAll(
+                    requests,
                     result -> result.read(WorkerSample.class).map(sample -> new TrafficHistory.Received(sample, now())),
                     samples -> history.add(service.map().workers().keySet(), samples, now()));
         }
@@ -106,28 +104,6 @@ public final class ClusterMonitor {
 
     private static Now now() {
         return new Now(System.nanoTime(), InjectedFaults.wallMillis());
-    }
-
-    /** Calls back with the usable responses, by worker. */
-    private <T> void askAll(
-            Map<String, WorkerAddress> workers,
-            UnaryOperator<String> path,
-            Map<String, String> headers,
-            Function<NodeHttpClient.Result, Optional<T>> parser,
-            Consumer<Map<String, T>> callback) {
-        Map<String, T> responses = new TreeMap<>();
-        if (workers.isEmpty()) {
-            callback.accept(responses);
-            return;
-        }
-        Set<String> pending = new HashSet<>(workers.keySet());
-        workers.forEach((worker, address) -> upstream.send(
-                NodeHttpClient.Request.get(address.http(), path.apply(worker), headers, TIMEOUT_MILLIS), result -> {
-                    parser.apply(result).ifPresent(response -> responses.put(worker, response));
-                    if (pending.remove(worker) && pending.isEmpty()) {
-                        callback.accept(responses);
-                    }
-                }));
     }
 
     public void overview(Exchange exchange) {
@@ -162,17 +138,19 @@ public final class ClusterMonitor {
     /** The workers authenticate the user themselves, and omit the keys that the user may not read. */
     public void activity(Exchange exchange) {
         int database = exchange.query(List.of("db")).number("db", 0, Database.COUNT - 1, -1);
-        Map<String, WorkerAddress> processes = new TreeMap<>(service.map().workers());
+        Map<String, Request> processes = new TreeMap<>();
+        service.map()
+                .workers()
+                .forEach((worker, address) -> processes.put(
+                        worker,
+                        Request.get(address.http(), "/activity", exchange.forwardingHeaders(), TIMEOUT_MILLIS)));
         processes.keySet().removeIf(worker -> !LoopId.of(worker).isFirst());
-        askAll(
+        upstream.sendAll(
                 processes,
-                _ -> "/activity",
-                exchange.forwardingHeaders(),
                 result -> result.read(Activity.class).map(all -> database < 0 ? all : all.in(database)),
                 exchange.guarded(responses -> {
                     List<String> unreported = processes.keySet().stream()
                             .filter(worker -> !responses.containsKey(worker))
-                            .sorted()
                             .toList();
                     exchange.respond(Activity.merged(responses.values(), unreported));
                 }));

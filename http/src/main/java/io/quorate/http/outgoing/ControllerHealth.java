@@ -30,27 +30,29 @@ public final class ControllerHealth {
      * @param others their HTTP addresses by id
      */
     public void query(Map<String, String> others, Consumer<SortedMap<String, Software>> callback) {
-        SortedMap<String, Software> versions = new TreeMap<>();
-        if (others.isEmpty()) {
+        Map<String, NodeHttpClient.Request> requests = new TreeMap<>();
+        others.forEach((id, address) -> requests.put(id, request(address, timeoutMillis)));
+        http.sendAll(requests, ControllerHealth::read, identities -> {
+            SortedMap<String, Software> versions = new TreeMap<>();
+            others.keySet()
+                    .forEach(id -> versions.put(
+                            id,
+                            Optional.ofNullable(identities.get(id))
+                                    .filter(one -> one.id().equals(id))
+                                    .map(Identity::software)
+                                    .orElse(Software.UNKNOWN)));
             callback.accept(versions);
-        }
-        others.forEach((id, address) -> query(address, identity -> {
-            versions.put(
-                    id,
-                    identity.filter(one -> one.id().equals(id))
-                            .map(Identity::software)
-                            .orElse(Software.UNKNOWN));
-            if (versions.size() == others.size()) {
-                callback.accept(versions);
-            }
-        }));
+        });
     }
 
     /** Queries an HTTP address; the result is empty unless a controller responds. */
     public void query(String address, Consumer<Optional<Identity>> callback) {
-        http.send(
-                NodeHttpClient.Request.get(address, "/health", Map.of(NodeHttpClient.FORWARDED, "1"), timeoutMillis),
-                response -> callback.accept(read(response)));
+        http.send(request(address, timeoutMillis), response -> callback.accept(read(response)));
+    }
+
+    /** Returns the request for a controller's own health, which a standby does not forward. */
+    public static NodeHttpClient.Request request(String address, long timeoutMillis) {
+        return NodeHttpClient.Request.get(address, "/health", Map.of(NodeHttpClient.FORWARDED, "1"), timeoutMillis);
     }
 
     /**

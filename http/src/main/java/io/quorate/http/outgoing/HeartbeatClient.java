@@ -131,8 +131,7 @@ public final class HeartbeatClient {
 
         private void handleResponse(String controller, NodeHttpClient.Result response) {
             switch (response) {
-                case NodeHttpClient.Result.NotSent(String detail) -> next(controller + ": " + detail);
-                case NodeHttpClient.Result.Lost(String detail) -> next(controller + ": " + detail);
+                case NodeHttpClient.Result.Failure failure -> next(controller + ": " + failure.detail());
                 case NodeHttpClient.Result.Response received ->
                     HeartbeatJson.readResponse(received.body())
                             .ifPresentOrElse(

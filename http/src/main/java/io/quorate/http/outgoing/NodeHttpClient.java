@@ -14,10 +14,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpClosedException;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -25,12 +23,15 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -58,6 +59,12 @@ public final class NodeHttpClient {
     private boolean closed;
 
     public NodeHttpClient(Vertx vertx, Dialer dialer, long connectTimeoutMillis, long maxResponseBytes) {
+        this(vertx, dialer, connectTimeoutMillis, maxResponseBytes, CONNECTIONS_PER_NODE);
+    }
+
+    /** @param connections the limit for each node */
+    public NodeHttpClient(
+            Vertx vertx, Dialer dialer, long connectTimeoutMillis, long maxResponseBytes, int connections) {
         this.vertx = vertx;
         this.dialer = dialer;
         this.maxResponseBytes = maxResponseBytes;
@@ -67,16 +74,12 @@ public final class NodeHttpClient {
                         .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
                         .setHttp2ClearTextUpgrade(false))
                 .with(new PoolOptions()
-                        .setHttp1MaxSize(CONNECTIONS_PER_NODE)
+                        .setHttp1MaxSize(connections)
                         .setMaxWaitQueueSize(MAX_WAITING)
                         .setCleanerPeriod(CLEANER_PERIOD_MILLIS))
-                .withConnectHandler(NodeHttpClient::onConnect)
+                // Errors of connections are not logged, because each request reports its own failure.
+                .withConnectHandler(connection -> connection.exceptionHandler(_ -> {}))
                 .build();
-    }
-
-    /** Suppresses the logging of connection errors, because each request reports its own failure. */
-    public static void onConnect(HttpConnection connection) {
-        connection.exceptionHandler(_ -> {});
     }
 
     /**
@@ -125,29 +128,86 @@ public final class NodeHttpClient {
             }
         }
 
+        /** There is no response. */
+        sealed interface Failure extends Result {
+            String detail();
+        }
+
         /** The request was not sent, so it had no effect. */
-        record NotSent(String detail) implements Result {}
+        record NotSent(String detail) implements Failure {}
 
         /** The request was sent, but no response arrived. */
-        record Lost(String detail) implements Result {}
+        record Lost(String detail) implements Failure {}
     }
 
-    public void send(Request given, Consumer<Result> callback) {
+    public void send(Request request, Consumer<Result> callback) {
+        open(request, head -> readFully(head, callback), callback);
+    }
+
+    /** Like {@link #send}, but passes on a response with status 200 as soon as its headers arrive. The timeout ends there. */
+    public void stream(Request request, Consumer<HttpClientResponse> onStream, Consumer<Result> otherwise) {
+        open(
+                request,
+                head -> {
+                    if (head.statusCode() == 200) {
+                        onStream.accept(head);
+                    } else {
+                        readFully(head, otherwise);
+                    }
+                },
+                otherwise);
+    }
+
+    /** Sends requests concurrently, and calls back with those results that the parser accepts, under the names of their requests. */
+    public <T> void sendAll(
+            Map<String, Request> requests, Function<Result, Optional<T>> parser, Consumer<Map<String, T>> callback) {
+        Map<String, T> results = new TreeMap<>();
+        Set<String> pending = new HashSet<>(requests.keySet());
+        if (pending.isEmpty()) {
+            callback.accept(results);
+        }
+        requests.forEach((name, request) -> send(request, result -> {
+            parser.apply(result).ifPresent(parsed -> results.put(name, parsed));
+            if (pending.remove(name) && pending.isEmpty()) {
+                callback.accept(results);
+            }
+        }));
+    }
+
+    private void open(Request given, Consumer<HttpClientResponse> onHead, Consumer<Result> onFailure) {
         Request request = given.target().length() > LongUrls.MAX_PLAIN_CHARS ? given.withTargetInBody() : given;
         Optional<HttpAddress> address = HttpAddress.parse(request.address());
         if (closed || address.isEmpty()) {
-            callback.accept(closed ? new Result.NotSent("this node is shutting down") : noAddress(request));
+            onFailure.accept(new Result.NotSent(
+                    closed ? "this node is shutting down" : "'" + request.address() + "' is not an HTTP address"));
             return;
         }
-        dialer.request(
-                        vertx.getOrCreateContext(),
-                        client,
-                        request.address(),
-                        options(request, address.get()).setTimeout(request.timeoutMillis()),
-                        request.timeoutMillis())
+        RequestOptions options = options(request, address.get());
+        dialer.request(vertx.getOrCreateContext(), client, request.address(), options, request.timeoutMillis())
                 .onComplete(
-                        sending -> transmit(sending, request, callback),
-                        cause -> callback.accept(new Result.NotSent(reason(cause))));
+                        sending -> (request.body().isEmpty()
+                                        ? sending.send()
+                                        : sending.send(
+                                                Buffer.buffer(request.body().toArray())))
+                                .onComplete(onHead::accept, cause -> onFailure.accept(new Result.Lost(reason(cause)))),
+                        cause -> onFailure.accept(new Result.NotSent(reason(cause))));
+    }
+
+    /** A response whose body exceeds the limit is lost. */
+    private void readFully(HttpClientResponse response, Consumer<Result> callback) {
+        Buffer body = Buffer.buffer();
+        response.handler(chunk -> {
+            if (body.length() + chunk.length() > maxResponseBytes) {
+                response.request().reset();
+            } else {
+                body.appendBuffer(chunk);
+            }
+        });
+        response.end()
+                .onComplete(
+                        _ -> callback.accept(new Result.Response(
+                                response.statusCode(), response.headers(), Bytes.wrap(body.getBytes()))),
+                        cause -> callback.accept(new Result.Lost(reason(cause))));
     }
 
     /** Closes the connections. Later requests are not sent. */
@@ -156,46 +216,19 @@ public final class NodeHttpClient {
         return client.close();
     }
 
-    public static Result noAddress(Request request) {
-        return new Result.NotSent("'" + request.address() + "' is not an HTTP address");
-    }
-
-    /** Converts the request to Vert.x options, without its timeout. */
-    public static RequestOptions options(Request request, HttpAddress address) {
+    private static RequestOptions options(Request request, HttpAddress address) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.valueOf(request.method()))
                 .setHost(address.host())
                 .setPort(address.port())
-                .setURI(request.target());
+                .setURI(request.target())
+                .setTimeout(request.timeoutMillis());
         request.headers().forEach(options::putHeader);
         return options;
     }
 
-    private void transmit(HttpClientRequest sending, Request request, Consumer<Result> callback) {
-        Future<HttpClientResponse> response = request.body().isEmpty()
-                ? sending.send()
-                : sending.send(Buffer.buffer(request.body().toArray()));
-        response.compose(head -> readFully(head, maxResponseBytes))
-                .onComplete(callback::accept, cause -> callback.accept(new Result.Lost(reason(cause))));
-    }
-
-    /** Buffers a whole response; fails if the body exceeds the limit. */
-    public static Future<Result> readFully(HttpClientResponse response, long maxBytes) {
-        Buffer body = Buffer.buffer();
-        response.handler(chunk -> {
-            if (body.length() + chunk.length() > maxBytes) {
-                response.request().reset();
-            } else {
-                body.appendBuffer(chunk);
-            }
-        });
-        return response.end()
-                .map(ended ->
-                        new Result.Response(response.statusCode(), response.headers(), Bytes.wrap(body.getBytes())));
-    }
-
     /** Describes a failure as a lowercase phrase for use in other messages. */
-    public static String reason(Throwable cause) {
+    static String reason(Throwable cause) {
         return switch (cause) {
             case ConnectTimeoutException _, TimeoutException _ -> "timeout";
             case ConnectException _ -> "connection refused";

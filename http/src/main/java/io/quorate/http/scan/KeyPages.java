@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
 /** {@code /keys}: the parameters and responses for listing the keys stored on workers. */
@@ -45,12 +44,8 @@ public final class KeyPages {
         return new KeyQuery(query.prefix(), Optional.of(skips ? nearEnd : storedKey), query.limit());
     }
 
-    /**
-     * Responds with a page, truncated to the size limit. A non-UTF-8 key becomes an object with {@code keyBase64}.
-     *
-     * @param more writes additional members
-     */
-    public static void respond(Exchange exchange, KeyPage page, Consumer<JsonGenerator> more) {
+    /** Responds with a page, truncated to the size limit. A non-UTF-8 key becomes an object with {@code keyBase64}. */
+    public static void respond(Exchange exchange, KeyPage page) {
         KeyPage truncated = truncated(page);
         exchange.json(200, json -> {
             json.writeArrayPropertyStart("keys");
@@ -61,11 +56,10 @@ public final class KeyPages {
                 json.writeStringProperty(
                         "cursor", Cursors.ofLast(truncated.keys().getLast()));
             }
-            more.accept(json);
         });
     }
 
-    /** Merges the pages of several loops or workers, up to the last key at which none of them can have more. */
+    /** Merges the pages of several loops, up to the last key at which none of them can have more. */
     public static KeyPage merged(List<KeyPage> pages, int limit) {
         Optional<Bytes> completeTo = pages.stream()
                 .filter(page -> page.more() && !page.keys().isEmpty())

@@ -277,7 +277,7 @@ public final class WorkerHttp {
             if (own.keys().isEmpty() && !all.keys().isEmpty() && all.more() && exchange.isOpen()) {
                 keys(exchange, prefix, KeyPages.beyond(query, all.keys().getLast()));
             } else {
-                KeyPages.respond(exchange, own, _ -> {});
+                KeyPages.respond(exchange, own);
             }
         });
     }
