@@ -109,12 +109,12 @@ class CommandsInScriptsTest {
             strings = {
                 "'SELECT', 256",
                 "'SWAPDB', 0, 1",
-                "'SET', ('k'):rep(5000), 1",
+                "'SET', ('k'):rep(1048577), 1",
                 "'HSET', ('k'):rep(1048577), 'f', 1",
                 "'MSET', 'partial', 1, ('k'):rep(1048577), 2",
                 "'LMOVE', 'list', ('k'):rep(1048577), 'LEFT', 'LEFT'",
                 "'RENAME', 'list', ('k'):rep(1048577)",
-                "'PUBLISH', ('c'):rep(5000), 1",
+                "'PUBLISH', ('c'):rep(1048577), 1",
                 "'XADD', 's', 'IDMP', 'p', 'i', '*', 'f', 1"
             })
     void aScriptCanCatchARefusedCommandWhichChangesNothing(String command) {

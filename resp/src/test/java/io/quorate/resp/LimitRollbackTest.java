@@ -34,11 +34,11 @@ class LimitRollbackTest {
                 "SADD {t}k LARGE",
                 "ZADD {t}k 1 LARGE",
                 "PUBLISH channel LARGE",
-                "PUBLISH LONG message",
+                "PUBLISH LARGE message",
                 "XGROUP CREATE {t}k LONG 0 MKSTREAM",
                 "COPY {t}first {t}k DB 2",
                 "INCRBYFLOAT {t}k 1e400",
-                "SET {t}LONG v",
+                "SET {t}LARGE v",
                 "KEYS *"
             })
     void aLimitDiscardsEarlierWrites(String command) {

@@ -3,6 +3,7 @@ package io.quorate.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Limits;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Authorizer;
 import io.quorate.core.access.Caller;
@@ -316,7 +317,7 @@ class PubSubTest {
     @Test
     void subscriptionsAndPatternsAreLimited() {
         assertThat(call(one, "SUBSCRIBE" + " c".repeat(700_000))).endsWith("raise CLIENT_MEMORY");
-        assertThat(call(one, "SUBSCRIBE a " + "x".repeat(5_000)))
+        assertThat(call(one, "SUBSCRIBE a " + "x".repeat(Limits.MAX_KEY_BYTES + 33)))
                 .startsWith("-ERR the channel name or pattern is longer");
         assertThat(call(one, "PSUBSCRIBE *" + "a".repeat(4_000))).endsWith(":1");
 

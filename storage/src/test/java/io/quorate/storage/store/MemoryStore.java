@@ -109,9 +109,16 @@ final class MemoryStore implements KeyValueStore {
     }
 
     private List<KeyedRecord> recordsFrom(int partition, Space space, Bytes from, int limit) {
+        long[] bytes = {0};
         return records(partition).tailMap(new SpaceKey(space, from), true).entrySet().stream()
                 .filter(each -> each.getKey().space() == space)
                 .map(each -> new KeyedRecord(each.getKey().key(), each.getValue()))
+                .takeWhile(each -> {
+                    boolean hasRoom = bytes[0] < 1 << 20;
+                    bytes[0] +=
+                            each.key().length() + each.record().value().bytes().length();
+                    return hasRoom;
+                })
                 .limit(limit)
                 .toList();
     }
