@@ -18,9 +18,10 @@ import java.util.stream.Stream;
  * write that are open there resolved. The server's {@code Replay} takes the same steps on backup files.
  */
 public final class RestoredState {
+    public final long index;
     private final CommittedLog log;
     private final PageCheck pageCheck;
-    private final long index;
+
     private final List<Change> resolved = new ArrayList<>();
     private final Map<Bytes, Optional<Record>> resolvedKeys = new HashMap<>();
 

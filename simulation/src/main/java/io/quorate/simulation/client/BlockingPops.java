@@ -39,8 +39,7 @@ final class BlockingPops {
     private static final int END_POLLS = 40;
     private static final long END_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
 
-    private record Waiter(
-            CollectionLog log, List<String> command, SimulatedWorker worker, long gateway, boolean faultFree) {
+    private record Waiter(RedisLog log, List<String> command, SimulatedWorker worker, long gateway, boolean faultFree) {
         boolean isOpen() {
             return worker.isUp() && worker.gateway() == gateway;
         }
@@ -58,7 +57,7 @@ final class BlockingPops {
     }
 
     /** Starts a consumer at this worker if there are too few. Sometimes interrupts one, just when a push may wake it. */
-    void maintain(CollectionLog log, SimulatedWorker worker, boolean faultFree) {
+    void maintain(RedisLog log, SimulatedWorker worker, boolean faultFree) {
         removeDisconnected();
         if (waiting.size() + pausing < MAX_WAITERS) {
             send(new Waiter(log, anyCommand(), worker, worker.gateway(), faultFree));
@@ -68,7 +67,7 @@ final class BlockingPops {
         }
     }
 
-    private void unblockOldest(CollectionLog log) {
+    private void unblockOldest(RedisLog log) {
         waiting.entrySet().stream()
                 .filter(each -> each.getValue().log() == log && each.getValue().isOpen())
                 .findFirst()
@@ -101,8 +100,8 @@ final class BlockingPops {
         long requestId = cluster.requests.nextId();
         cluster.requests.expect(requestId, response -> onResponse(requestId, waiter, response));
         waiting.put(requestId, waiter);
-        RedisBatch request = waiter.log().database.batch(DatabaseClient.arguments(waiter.command()), true);
-        waiter.worker().block(requestId, request, RedisDatabase.TIMEOUT_NANOS);
+        RedisBatch request = waiter.log().batch(DatabaseClient.arguments(waiter.command()), true);
+        waiter.worker().block(requestId, request, DatabaseClient.TIMEOUT_NANOS);
     }
 
     private void onResponse(long requestId, Waiter waiter, ClientReply response) {
@@ -119,10 +118,11 @@ final class BlockingPops {
 
     private void answered(Waiter waiter, RedisOutcome.Done done, boolean wasUnblocked) {
         Reply reply = done.replies().getFirst();
-        Optional<String> element =
-                CollectionCall.flatten(reply).filter(CollectionCall::isElement).findFirst();
+        Optional<String> element = RedisCall.flatten(reply, RedisModel::isElement)
+                .filter(RedisModel::isElement)
+                .findFirst();
         if (element.isPresent()) {
-            if (!waiter.log().undelivered().remove(new CollectionLog.Pop(waiter.gateway(), element.get()))) {
+            if (!waiter.log().undelivered().remove(new RedisLog.Pop(waiter.gateway(), element.get()))) {
                 throw waiter.log()
                         .violation(
                                 Invariant.POPPED_EXACTLY_ONCE,
@@ -149,11 +149,11 @@ final class BlockingPops {
     }
 
     /** @param refill gives a database's queues an element for each waiter, through a worker */
-    void awaitEnd(BiConsumer<CollectionLog, SimulatedWorker> refill) {
+    void awaitEnd(BiConsumer<RedisLog, SimulatedWorker> refill) {
         isEnding = true;
         awaitNone(waiter -> !waiter.log().elements(waiter.command().get(1)).isEmpty());
         Map<Database, Waiter> byDatabase = new TreeMap<>();
-        waiting.values().forEach(waiter -> byDatabase.put(waiter.log().database.database, waiter));
+        waiting.values().forEach(waiter -> byDatabase.put(waiter.log().database, waiter));
         byDatabase.values().forEach(waiter -> refill.accept(waiter.log(), waiter.worker()));
         awaitNone(_ -> true);
     }
@@ -177,8 +177,8 @@ final class BlockingPops {
     }
 
     /** Checks at the end of a run that each undelivered element has a client whose outcome is unknown. */
-    void check(CollectionLog log) {
-        for (CollectionLog.Pop pop : log.undelivered()) {
+    void check(RedisLog log) {
+        for (RedisLog.Pop pop : log.undelivered()) {
             Waiter owner = withoutOutcome.stream()
                     .filter(waiter -> waiter.log() == log && waiter.gateway() == pop.gateway())
                     .findFirst()

@@ -25,7 +25,6 @@ import io.quorate.simulation.limit.CacheClients;
 import io.quorate.simulation.machine.Requests;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.queue.QueueClients;
-import io.quorate.simulation.queue.SeparateDatabases;
 import io.quorate.simulation.transaction.RestorePoints;
 import io.quorate.simulation.transaction.TransactionCalls;
 import java.util.HashMap;
@@ -62,6 +61,7 @@ public final class Clients {
     private final SessionCalls sessions;
 
     private final TransactionCalls transactions;
+    private final RedisConnections redis;
     private final List<FeatureClient> features;
     private final RestorePoints restorePoints;
     private final CallRecorder recorder;
@@ -84,22 +84,22 @@ public final class Clients {
         this.watches = new WatchCalls(cluster, invariants);
         this.sessions = new SessionCalls(cluster);
         this.transactions = new TransactionCalls(cluster, invariants);
+        this.redis = new RedisConnections(cluster, invariants, durability);
         this.features = List.of(
                 transactions,
                 new QueueClients(cluster, invariants),
-                new LargeWrites(cluster),
-                new Documents(cluster),
-                new LongNames(cluster),
+                new TransactionWorkload(cluster, redis, Feature.LONG_REQUESTS),
+                new TransactionWorkload(cluster, redis, Feature.DOCUMENTS),
+                new TransactionWorkload(cluster, redis, Feature.LONG_KEYS),
                 new SearchClients(cluster, invariants),
-                new SeparateDatabases(cluster, invariants),
-                new WatchedKeys(cluster),
+                new WatchedKeys(cluster, redis),
                 new Exports(cluster, invariants),
                 new ChangeFollower(cluster, invariants),
                 new WriteBlocks(cluster, invariants),
                 new CacheClients(cluster, invariants),
-                new CollectionCalls(cluster, invariants, durability),
-                new RedisConnections(cluster, invariants, durability));
-        this.restorePoints = new RestorePoints(cluster, invariants, transactions, features);
+                new CollectionWorkload(cluster, redis),
+                new PipelineWorkload(cluster, redis));
+        this.restorePoints = new RestorePoints(cluster, invariants, transactions, redis::checkRestored);
         this.recorder = new CallRecorder(partitioning);
     }
 
@@ -331,6 +331,7 @@ public final class Clients {
         cluster.requests.check();
         inFlight.values().stream().filter(call -> !retries.isDuplicate(call)).forEach(recorder::recordPending);
         responses.checkRejected();
+        redis.check();
         features.forEach(FeatureClient::check);
         for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
             invariants.committed(partition).reexecutedKeys().forEach(recorder::exclude);

@@ -1,5 +1,10 @@
 package io.quorate.simulation.client;
 
+import io.quorate.simulation.client.RedisCall.Form;
+import io.quorate.simulation.cluster.Feature;
+import io.quorate.simulation.cluster.FeatureClient;
+import io.quorate.simulation.cluster.SimulatedCluster;
+import io.quorate.simulation.cluster.SimulatedWorker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -7,10 +12,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Generates calls on two keys of each type. Elements are unique, and so large that a few of them need pages. A string that
+ * Sends calls on two collections of each type. Elements are unique, and so large that a few of them need pages. A string that
  * replaces a collection expires soon.
  */
-final class CollectionWorkload {
+final class CollectionWorkload extends FeatureClient {
 
     /** The keys that blocking pops wait for. */
     static final String QUEUE = key(Type.LIST, 0);
@@ -21,8 +26,11 @@ final class CollectionWorkload {
     static final String TAKEN = key(Type.LIST, 1);
 
     /** A hash whose fields expire. One field does not, so that the key's existence does not depend on the sweep. */
-    static final String EXPIRING_FIELDS = RedisDatabase.HASH_TAG + "fields";
+    private static final String EXPIRING_FIELDS = RedisLog.HASH_TAG + "fields";
 
+    private static final double SHARE = 0.12;
+    private static final int MAX_IN_FLIGHT = 6;
+    private static final double HTTP_WRITES = 0.1;
     private static final double FIELD_CALLS = 0.15;
     private static final int MAX_CALLS = 4;
     private static final int MAX_COMMANDS = 3;
@@ -49,11 +57,40 @@ final class CollectionWorkload {
     }
 
     private final RandomGenerator random;
-    private long tokens;
+    private final RedisConnections redis;
+    private final BlockingPops blocking;
+    private final List<RedisConnections.Connection> inFlight = new ArrayList<>();
     private long elements;
 
-    CollectionWorkload(RandomGenerator random) {
-        this.random = random;
+    CollectionWorkload(SimulatedCluster cluster, RedisConnections redis) {
+        super(cluster, SHARE, Feature.COLLECTIONS);
+        this.random = time.random();
+        this.redis = redis;
+        this.blocking = new BlockingPops(cluster);
+    }
+
+    @Override
+    public void operate(SimulatedWorker worker, boolean faultFree) {
+        RedisLog log = time.any(redis.shared);
+        blocking.maintain(log, worker, faultFree);
+        inFlight.removeIf(connection -> connection.isIdle || !connection.isOpen());
+        if (faultFree || inFlight.size() < MAX_IN_FLIGHT) {
+            boolean isHttp = log.database.isSharded() && time.chance(HTTP_WRITES);
+            inFlight.add(redis.new Connection(worker, Feature.COLLECTIONS));
+            inFlight.getLast().send(log, isHttp ? List.of(httpWrite()) : pipeline(log), faultFree);
+        }
+    }
+
+    /** Checks that, without faults, blocked clients get the elements that are there, and those that are added. */
+    @Override
+    public void awaitEnd() {
+        blocking.awaitEnd(
+                (log, worker) -> redis.new Connection(worker, Feature.COLLECTIONS).send(log, List.of(refill()), true));
+    }
+
+    @Override
+    public void check() {
+        redis.shared.forEach(blocking::check);
     }
 
     static List<String> keys() {
@@ -63,45 +100,42 @@ final class CollectionWorkload {
     }
 
     private static String key(Type type, int number) {
-        return RedisDatabase.HASH_TAG + type.name().toLowerCase(Locale.ROOT) + "-" + number;
+        return RedisLog.HASH_TAG + type.name().toLowerCase(Locale.ROOT) + "-" + number;
     }
 
     /** Returns calls that mostly use one type, so that their changes merge. */
-    List<CollectionCall> pipeline(CollectionLog log) {
+    private List<RedisCall> pipeline(RedisLog log) {
         if (random.nextDouble() < FIELD_CALLS) {
             return List.of(onFields(log), onFields(log));
         }
         if (random.nextDouble() < TRIMS) {
             return List.of(
-                    call(CollectionCall.Form.TRANSACTION, List.of(add(Type.LIST, TAKEN, TRIMMED_ELEMENTS))),
-                    call(
-                            CollectionCall.Form.SCRIPT,
-                            List.of(List.of("LTRIM", TAKEN, "0", Integer.toString(MAX_ELEMENTS)))));
+                    call(Form.TRANSACTION, List.of(add(Type.LIST, TAKEN, TRIMMED_ELEMENTS))),
+                    call(Form.SCRIPT, List.of(List.of("LTRIM", TAKEN, "0", Integer.toString(MAX_ELEMENTS)))));
         }
         Type type = anyType();
-        List<CollectionCall> calls = new ArrayList<>();
+        List<RedisCall> calls = new ArrayList<>();
         for (int i = random.nextInt(MAX_CALLS); i >= 0; i--) {
             if (random.nextDouble() < READS) {
-                calls.add(call(CollectionCall.Form.READ, List.of(read(type))));
+                calls.add(call(Form.READ, List.of(read(type))));
             } else {
                 List<List<String>> commands = Stream.generate(() -> write(type, log))
                         .limit(1L + random.nextInt(MAX_COMMANDS))
                         .toList();
-                calls.add(call(
-                        random.nextBoolean() ? CollectionCall.Form.SCRIPT : CollectionCall.Form.TRANSACTION, commands));
+                calls.add(call(random.nextBoolean() ? Form.SCRIPT : Form.TRANSACTION, commands));
             }
         }
         return List.copyOf(calls);
     }
 
-    private CollectionCall onFields(CollectionLog log) {
+    private RedisCall onFields(RedisLog log) {
         String key = EXPIRING_FIELDS;
         if (random.nextBoolean()) {
-            return call(CollectionCall.Form.READ, List.of(List.of(random.nextBoolean() ? "HKEYS" : "HLEN", key)));
+            return call(Form.READ, List.of(List.of(random.nextBoolean() ? "HKEYS" : "HLEN", key)));
         }
         List<String> added = add(Type.HASH, key, 2);
         List<String> known = new ArrayList<>(log.elements(key));
-        known.remove(CollectionModel.ELEMENT_PREFIX);
+        known.remove(RedisModel.ELEMENT_PREFIX);
         String field = known.isEmpty() ? added.get(2) : known.get(random.nextInt(known.size()));
         String ttl = Integer.toString(1 + random.nextInt(MAX_TTL_MILLIS));
         List<String> change = switch (random.nextInt(5)) {
@@ -111,22 +145,24 @@ final class CollectionWorkload {
             default -> List.of("HPEXPIRE", key, ttl, "FIELDS", "1", field);
         };
         return call(
-                random.nextBoolean() ? CollectionCall.Form.SCRIPT : CollectionCall.Form.TRANSACTION,
+                random.nextBoolean() ? Form.SCRIPT : Form.TRANSACTION,
                 List.of(
-                        List.of("HSET", key, CollectionModel.ELEMENT_PREFIX, "value"),
+                        List.of("HSET", key, RedisModel.ELEMENT_PREFIX, "value"),
                         added,
                         List.of("HPEXPIRE", key, ttl, "FIELDS", "2", added.get(2), added.get(4)),
                         change));
     }
 
-    CollectionCall httpWrite() {
-        return call(CollectionCall.Form.HTTP, List.of(deleteOrExpire(key(anyType(), random.nextInt(2)))));
+    private RedisCall httpWrite() {
+        String token = redis.nextToken();
+        return RedisCall.of(Form.HTTP, token, List.of(deleteOrExpire(key(anyType(), random.nextInt(2)), token)));
     }
 
-    /** Replaces both queues by that many elements. */
-    CollectionCall refill(int count) {
+    /** Replaces both queues by an element for each waiter. */
+    private RedisCall refill() {
+        int count = BlockingPops.MAX_WAITERS;
         return call(
-                CollectionCall.Form.TRANSACTION,
+                Form.TRANSACTION,
                 List.of(
                         List.of("DEL", QUEUE),
                         List.of("DEL", PRIORITY_QUEUE),
@@ -134,8 +170,8 @@ final class CollectionWorkload {
                         add(Type.ZSET, PRIORITY_QUEUE, count)));
     }
 
-    private CollectionCall call(CollectionCall.Form form, List<List<String>> commands) {
-        return new CollectionCall(form, CollectionCall.TOKEN_PREFIX + ++tokens, commands);
+    private RedisCall call(Form form, List<List<String>> commands) {
+        return RedisCall.of(form, redis.nextToken(), commands);
     }
 
     private Type anyType() {
@@ -153,25 +189,25 @@ final class CollectionWorkload {
         };
     }
 
-    private List<String> write(Type type, CollectionLog log) {
+    private List<String> write(Type type, RedisLog log) {
         int number = random.nextInt(2);
         String key = key(type, number);
         String other = key(type, 1 - number);
         int count = 1 + random.nextInt(MAX_ELEMENTS);
         return switch (random.nextInt(24)) {
-            case 0 -> deleteOrExpire(key);
+            case 0 -> deleteOrExpire(key, "text");
             case 1 -> List.of("RENAME", key, other);
-            case 2 -> random.nextBoolean() ? List.of("COPY", key, other, "REPLACE") : deleteOrExpire(key);
+            case 2 -> random.nextBoolean() ? List.of("COPY", key, other, "REPLACE") : deleteOrExpire(key, "text");
             case 3, 4, 5, 6, 7, 8, 9, 10 -> remove(type, key, other, count, log.elements(key));
             default -> add(type, key, random.nextDouble() < BULK ? BULK_ELEMENTS : count);
         };
     }
 
-    private List<String> deleteOrExpire(String key) {
+    private List<String> deleteOrExpire(String key, String text) {
         String ttl = Integer.toString(1 + random.nextInt(MAX_TTL_MILLIS));
         return switch (random.nextInt(3)) {
             case 0 -> List.of("DEL", key);
-            case 1 -> List.of("SET", key, "text", "PX", ttl);
+            case 1 -> List.of("SET", key, text, "PX", ttl);
             default -> List.of("PEXPIRE", key, ttl);
         };
     }
@@ -188,9 +224,7 @@ final class CollectionWorkload {
                 });
         for (int i = type == Type.STREAM ? 1 : count; i > 0; i--) {
             String number = Long.toString(1_000_000 + ++elements);
-            String element = CollectionModel.ELEMENT_PREFIX
-                    + number
-                    + CollectionCall.PADDING.repeat(random.nextInt(MAX_PADDING));
+            String element = RedisModel.ELEMENT_PREFIX + number + RedisCall.PADDING.repeat(random.nextInt(MAX_PADDING));
             command.addAll(
                     switch (type) {
                         case HASH -> List.of(element, "value");

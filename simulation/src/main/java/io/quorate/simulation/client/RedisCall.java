@@ -1,140 +1,178 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Record;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
 import io.quorate.api.Revision;
-import io.quorate.core.key.Database;
+import io.quorate.api.Value;
+import io.quorate.api.WriteRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
-import io.quorate.core.redis.InternalCommands;
-import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.Reply;
+import io.quorate.simulation.cluster.SimulatedRedis;
 import io.quorate.simulation.queue.DatabaseClient;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * A Redis command, transaction or script, with a model of it that is independent of the core.
+ * Redis commands that run atomically.
  *
- * @param key the client's key or channel
- * @param token unique among all calls. A call stores or publishes it with every effect, which identifies it in the log
- * @param watched the revision that a transaction requires of its key
+ * <p>The log merges their changes with those of other calls. So a call that writes also stores or publishes its unique token,
+ * which shows whether and when it ran, even if its reply is lost.
+ *
+ * @param commands those that the {@link RedisModel} runs too
+ * @param unchecked further commands of a transaction, with their arguments separated by spaces
  */
-record RedisCall(Kind kind, Database database, String key, String token, long ttlMillis, Revision watched) {
+record RedisCall(Form form, String token, List<List<String>> commands, List<String> unchecked, Optional<Watch> watch) {
 
-    static final String TOKEN_PREFIX = "call:";
+    /** Fills a value up to its size. */
+    static final String PADDING = "~";
 
-    /** A rate limiter that also writes an undeclared key and publishes a message. */
+    /** Makes a transaction a long request. */
+    static final String LONG = "EXISTS " + RedisLog.HASH_TAG + SimulatedRedis.LONG_KEY;
+
+    /** Its arguments are commands, each preceded by its number of arguments. */
     static final RedisBatch.Script SCRIPT = DatabaseClient.script("""
-        local count = redis.call('INCR', KEYS[1])
-        if count == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
-        local previous = redis.call('SET', KEYS[1] .. ':' .. count % 2, ARGV[1], 'GET')
-        redis.call('PUBLISH', 'counts', ARGV[1])
-        return {count, previous}
-        """);
+            local replies, at = {}, 1
+            while at <= #ARGV do
+              replies[#replies + 1] = redis.pcall(unpack(ARGV, at + 1, at + ARGV[at]))
+              at = at + ARGV[at] + 1
+            end
+            return replies
+            """);
 
-    enum Kind {
-        GET,
-        SET,
-        /** SET with the option GET. */
-        SWAP,
-        /** SET with the option NX and a TTL. */
-        LOCK,
-        SCRIPT,
+    private static final List<String> ABORTED = List.of("aborted");
+
+    /** Receives the token of an HTTP write that stores no value. */
+    private static final Bytes TOKEN_KEY = Bytes.utf8(RedisLog.UNCHECKED + "token");
+
+    enum Form {
+        /** Commands that change nothing; a transaction if there are several. */
+        READ,
+        /** One SET or PUBLISH of the token. */
+        COMMAND,
         TRANSACTION,
-        PUBLISH,
-        FLUSH,
-        /** Changes the setting for keyspace notifications. */
-        CONFIGURE
+        /** It declares only its first key. */
+        SCRIPT,
+        /** SET, DEL or PEXPIRE as the corresponding write of an HTTP client. */
+        HTTP
     }
 
-    /** A value and its expiry in log time. */
-    record Stored(String value, long expiresMillis) {}
+    /** @param value what GET returns at the revision. No other revision has it */
+    record Watch(Bytes storedKey, Revision revision, List<String> value) {}
 
-    /** What a call does, given the state before it. */
-    record Result(Reply reply, Map<Bytes, Stored> writes, boolean publishes) {
-        boolean hasEffect() {
-            return publishes || !writes.isEmpty();
+    static RedisCall of(Form form, String token, List<List<String>> commands) {
+        return of(form, token, commands, List.of(), Optional.empty());
+    }
+
+    /** Lets a transaction or script publish its token first. */
+    static RedisCall of(
+            Form form, String token, List<List<String>> commands, List<String> unchecked, Optional<Watch> watch) {
+        List<List<String>> all = new ArrayList<>(commands);
+        if (form == Form.TRANSACTION || form == Form.SCRIPT) {
+            all.addFirst(List.of("PUBLISH", "changes", token));
         }
+        return new RedisCall(form, token, all, unchecked, watch);
     }
 
-    Bytes storedKey() {
-        return database.stored(Bytes.utf8(key));
+    private boolean isSingle() {
+        return commands.size() + unchecked.size() == 1;
     }
 
     AtomicCommand atomicCommand() {
-        String ttl = Long.toString(ttlMillis);
-        return switch (kind) {
-            case GET -> command("GET", key);
-            case SET -> command("SET", key, token);
-            case SWAP -> command("SET", key, token, "GET");
-            case LOCK -> command("SET", key, token, "NX", "PX", ttl);
-            case SCRIPT -> command("EVALSHA", SCRIPT.sha1().toString(), "1", key, token, ttl);
-            case TRANSACTION ->
-                AtomicCommand.transaction(
-                        List.of(command("SET", key, token, "GET"), command("SET", key + ":copy", token)),
-                        Map.of(storedKey(), watched));
-            case PUBLISH -> command("PUBLISH", key, token);
-            case FLUSH -> InternalCommands.FLUSH;
-            case CONFIGURE -> new KeyspaceEvents(ttlMillis % 2 == 0 ? "xE" : "", ttlMillis).toAtomicCommand();
-        };
-    }
-
-    /** @param state returns the unexpired record of a stored key */
-    Result expected(Function<Bytes, Optional<Record>> state, long logTimeMillis) {
-        Optional<Record> before = state.apply(storedKey());
-        Stored persistent = new Stored(token, Record.NEVER);
-        return switch (kind) {
-            case GET -> withoutEffect(value(before));
-            case SET -> new Result(Reply.OK, Map.of(storedKey(), persistent), false);
-            case SWAP -> new Result(value(before), Map.of(storedKey(), persistent), false);
-            case LOCK ->
-                before.isPresent()
-                        ? withoutEffect(Reply.NULL)
-                        : new Result(
-                                Reply.OK, Map.of(storedKey(), new Stored(token, logTimeMillis + ttlMillis)), false);
-            case SCRIPT -> {
-                long count =
-                        1 + before.map(found -> Long.parseLong(text(found))).orElse(0L);
-                long expiresMillis = before.map(Record::expiresMillis).orElse(logTimeMillis + ttlMillis);
-                Bytes derived = related(Long.toString(count % 2));
-                yield new Result(
-                        new Reply.Array(List.of(new Reply.Int(count), value(state.apply(derived)))),
-                        Map.of(storedKey(), new Stored(Long.toString(count), expiresMillis), derived, persistent),
-                        true);
+        if (form == Form.SCRIPT) {
+            List<String> arguments = new ArrayList<>(List.of(
+                    "EVALSHA", SCRIPT.sha1().toString(), "1", commands.get(1).get(1)));
+            for (List<String> command : commands) {
+                arguments.add(Integer.toString(command.size()));
+                arguments.addAll(command);
             }
-            case TRANSACTION ->
-                before.map(Record::revision).orElse(Revision.NONE).equals(watched)
-                        ? new Result(
-                                new Reply.Array(List.of(value(before), Reply.OK)),
-                                Map.of(storedKey(), persistent, related("copy"), persistent),
-                                false)
-                        : withoutEffect(new Reply.NullArray());
-            case PUBLISH -> new Result(Reply.ZERO, Map.of(), true);
-            case FLUSH, CONFIGURE -> throw new IllegalStateException(kind + " concerns no single key");
+            return DatabaseClient.arguments(arguments);
+        }
+        List<Arguments> all = Stream.concat(
+                        commands.stream().map(DatabaseClient::arguments),
+                        unchecked.stream().map(DatabaseClient::parse))
+                .toList();
+        return isSingle()
+                ? all.getFirst()
+                : AtomicCommand.transaction(
+                        all, watch.stream().collect(Collectors.toMap(Watch::storedKey, Watch::revision)));
+    }
+
+    WriteRequest httpWrite() {
+        List<String> command = commands.getFirst();
+        Bytes key = Bytes.utf8(command.get(1));
+        Value value = Value.raw(Bytes.utf8(token), "");
+        Command storeToken = new Command.Put(TOKEN_KEY, value);
+        if (command.getFirst().equals("DEL")) {
+            return new WriteRequest(List.of(new Command.Delete(key), storeToken), Optional.empty());
+        }
+        Lifetime ttl = new Lifetime.For(Long.parseLong(command.getLast()));
+        return command.getFirst().equals("SET")
+                ? WriteRequest.of(new Command.Put(key, value, Condition.ALWAYS, ttl))
+                : new WriteRequest(
+                        List.of(new Command.Retime(key, ttl, Condition.ALWAYS), storeToken), Optional.empty());
+    }
+
+    /** Runs the call on the model, and returns the expected reply. A transaction watches the key of its last command. */
+    List<String> runOn(RedisModel model) {
+        if (watch.isPresent()
+                && !model.get(commands.getLast().get(1)).equals(watch.get().value())) {
+            return ABORTED;
+        }
+        List<String> reply = new ArrayList<>();
+        commands.forEach(command -> reply.addAll(model.run(command)));
+        return List.copyOf(reply);
+    }
+
+    /** Whether the call is in the log, according to its normalized reply. */
+    boolean hasEffect(List<String> reply) {
+        return form != Form.READ
+                && !reply.equals(ABORTED)
+                && !(commands.getFirst().contains("NX") && reply.equals(RedisModel.NIL));
+    }
+
+    /** Returns the reply in the form of {@link #runOn}. */
+    List<String> normalize(Reply reply) {
+        if (!isSingle() && reply instanceof Reply.Array(List<Reply> items)) {
+            return IntStream.range(0, items.size() - unchecked.size())
+                    .boxed()
+                    .flatMap(index -> normalize(commands.get(index).getFirst(), items.get(index)))
+                    .toList();
+        }
+        return reply instanceof Reply.NullArray
+                ? ABORTED
+                : normalize(commands.getFirst().getFirst(), reply).toList();
+    }
+
+    /** Hashes, sets and databases have no order. */
+    private static Stream<String> normalize(String command, Reply reply) {
+        return switch (command) {
+            case "HKEYS", "SMEMBERS", "KEYS" -> flatten(reply, _ -> true).sorted();
+            case "GET", "SET", "JSON.GET", "JSON.SET" -> flatten(reply, _ -> true);
+            default -> flatten(reply, RedisModel::isElement);
         };
     }
 
-    private Bytes related(String suffix) {
-        return database.stored(Bytes.utf8(key + ":" + suffix));
-    }
-
-    private static Result withoutEffect(Reply reply) {
-        return new Result(reply, Map.of(), false);
-    }
-
-    private static Reply value(Optional<Record> record) {
-        return record.map(found -> Reply.bulk(text(found))).orElse(Reply.NULL);
-    }
-
-    static String text(Record record) {
-        return record.value().bytes().toString();
-    }
-
-    private static Arguments command(String... arguments) {
-        return DatabaseClient.arguments(List.of(arguments));
+    /** Returns the integers, statuses and error prefixes in a reply, and those of its strings and nulls that are wanted. */
+    static Stream<String> flatten(Reply reply, Predicate<String> isWanted) {
+        return switch (reply) {
+            case Reply.Bulk(Bytes bytes) -> bytes.asUtf8().stream().filter(isWanted);
+            case Reply.Null _ -> RedisModel.NIL.stream().filter(isWanted);
+            case Reply.Int(long number) -> Stream.of(Long.toString(number));
+            case Reply.Simple(String text) -> Stream.of(text);
+            case Reply.ErrorReply(String text) -> Stream.of(text.split(" ", 2)[0]);
+            case Reply.Array(List<Reply> items) -> items.stream().flatMap(item -> flatten(item, isWanted));
+            case Reply.SetReply(List<Reply> items) -> flatten(new Reply.Array(items), isWanted);
+            case Reply.PairArray tuples -> flatten(new Reply.Array(Reply.flattened(tuples.items())), isWanted);
+            default -> Stream.empty();
+        };
     }
 }

@@ -1,230 +1,278 @@
 package io.quorate.simulation.client;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Outcome;
+import io.quorate.api.Partitioner;
+import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.LongKeys;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
 import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.redis.RedisBatch;
+import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
-import io.quorate.core.watch.MessageFeed;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.check.ReplicaChecks;
+import io.quorate.simulation.check.RestoredState;
+import io.quorate.simulation.client.RedisCall.Form;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.Feature;
-import io.quorate.simulation.cluster.FeatureClient;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
-import io.quorate.simulation.machine.Violation;
+import io.quorate.simulation.queue.DatabaseClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Simulated Redis connections. Each has one request in flight, and sends the calls that the leader did not reach again,
- * as a worker does for a real connection. Retries are left to the production gateway.
+ * Simulated Redis connections, whose replies must agree with a {@link RedisLog}. A write must have the reply of its step, and a
+ * read that of some step during the call. The steps of a pipeline must be in its order. Together these checks show that the
+ * calls are linearizable. Retries are left to the production gateway.
  */
-final class RedisConnections extends FeatureClient {
-    private static final double SHARE = 0.12;
+final class RedisConnections {
+    final RedisSubscriber subscriber;
 
-    private static final int CONNECTIONS = 4;
-    private static final double SENDS = 0.5;
+    /** The partitions of the sharded database, and then two other databases that share a partition. */
+    final List<RedisLog> logs = new ArrayList<>();
 
-    /** How often short-lived connections send to one worker in one iteration, so that it merges their requests. */
-    private static final double BURSTS = 0.1;
+    /** That of the keys with {@link RedisLog#HASH_TAG}, and a database in another partition. */
+    final List<RedisLog> shared;
 
-    private static final int BURST_CONNECTIONS = 5;
+    private final SimulatedCluster cluster;
+    private final DurabilityCheck durability;
 
-    private static final class Connection {
-        final SimulatedWorker worker;
-        final long processEpoch;
-        boolean isIdle = true;
+    /** The calls that must never run. */
+    private final Map<RedisCall, RedisLog> withoutEffect = new LinkedHashMap<>();
 
-        /** The position of the last message, as reported by the leaders. */
-        Optional<Publication.Predecessor> lastPublished = Optional.empty();
-
-        /** The actual position of the last acknowledged message. */
-        Optional<MessageFeed.Delivery> lastMessage = Optional.empty();
-
-        Connection(SimulatedWorker worker) {
-            this.worker = worker;
-            this.processEpoch = worker.processEpoch();
-        }
-
-        boolean isOpen() {
-            return worker.processEpoch() == processEpoch;
-        }
-    }
+    private long tokens;
+    private int level;
 
     private record Request(
-            Connection connection, int partition, List<RedisCall> calls, long committedAtStart, boolean faultFree) {}
-
-    private final DurabilityCheck durability;
-    private final RedisWorkload workload;
-    private final RedisSubscriber subscriber;
-    private final List<RedisEffects> effects = new ArrayList<>();
-    private final List<Connection> connections = new ArrayList<>();
-
-    /** The calls that must never have an effect, with their partitions. */
-    private final Map<RedisCall, Integer> withoutEffect = new LinkedHashMap<>();
-
-    /** The flushes that were sent and not rejected. */
-    private int flushes;
+            RedisLog log,
+            List<RedisCall> calls,
+            RedisLog.Step start,
+            long startIndex,
+            long sentNanos,
+            boolean faultFree) {}
 
     RedisConnections(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
-        super(cluster, SHARE, Feature.PIPELINES);
+        this.cluster = cluster;
         this.durability = durability;
-        Database flushed = RedisDatabase.all(cluster).getLast().database;
-        for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
-            effects.add(new RedisEffects(invariants.committed(partition), flushed));
+        this.subscriber = new RedisSubscriber(cluster, invariants);
+        Partitioning partitioning = cluster.topology().partitioning();
+        for (int partition = 0; partition < partitioning.partitions(); partition++) {
+            logs.add(new RedisLog(cluster, Database.SHARDED, invariants.committed(partition)));
         }
-        this.workload = new RedisWorkload(cluster, invariants);
-        this.subscriber = new RedisSubscriber(cluster, effects);
+        int tagged = partitioning.of(Bytes.utf8(RedisLog.HASH_TAG));
+        int other = new Database(partitioning.partitioner() == Partitioner.CRC16 ? 2 : 1).partition(partitioning);
+        List<Database> others = Database.UNSHARDED.stream()
+                .filter(each -> each.partition(partitioning) == other)
+                .toList();
+        Stream.of(others.getFirst(), others.getLast())
+                .forEach(each -> logs.add(new RedisLog(cluster, each, invariants.committed(other))));
+        this.shared = List.of(logs.get(tagged), logs.get(partitioning.partitions()));
+        shared.forEach(log -> log.hasQueues = true);
+        invariants.onCommitted(this::committed);
     }
 
-    @Override
-    public void awaitEnd() {
-        subscriber.awaitEnd();
-    }
-
-    /** Sends pipelines on some idle connections, after replacing a lost connection by one to this worker. */
-    @Override
-    public void operate(SimulatedWorker any, boolean faultFree) {
-        subscriber.maintain(any);
-        connections.removeIf(connection -> !connection.isOpen());
-        if (connections.size() < CONNECTIONS) {
-            connections.add(new Connection(any));
-        }
-        List<Connection> sending = new ArrayList<>(connections);
-        if (time.chance(BURSTS)) {
-            any.batchNextInputs();
-            Stream.generate(() -> new Connection(any)).limit(BURST_CONNECTIONS).forEach(sending::add);
-        }
-        for (Connection connection : sending) {
-            if (connection.isIdle && time.chance(SENDS)) {
-                RedisWorkload.Pipeline pipeline = workload.next();
-                send(connection, pipeline.partition(), pipeline.calls(), faultFree);
+    private void committed(Entry entry, int partition) {
+        logs.stream().filter(each -> each.log.partition == partition).forEach(each -> each.committed(entry));
+        // A surviving controller may have lost the level.
+        level = Math.max(level, cluster.controllers().committedState().level());
+        for (Change change : entry.changes()) {
+            if (level < FeatureLevel.V0_7
+                    && change instanceof Change.Put(Bytes key, var _)
+                    && (LongKeys.isLong(key) || Database.isEscaped(key))) {
+                throw logs.get(partition).violation(Invariant.EVERY_PROCESS_READS, key + " is written below its level");
             }
         }
     }
 
-    private void send(Connection connection, int partition, List<RedisCall> calls, boolean faultFree) {
-        connection.isIdle = false;
-        flushes += has(calls, RedisCall.Kind.FLUSH) ? 1 : 0;
-        var database = new RedisDatabase(cluster, calls.getFirst().database(), partition);
-        RedisBatch batch = database.batch(
-                calls.stream().map(RedisCall::atomicCommand).toList(),
-                calls.stream().anyMatch(call -> call.kind() != RedisCall.Kind.GET),
-                has(calls, RedisCall.Kind.SCRIPT) ? List.of(RedisCall.SCRIPT) : List.of(),
-                connection.lastPublished);
-        connection.lastMessage.ifPresent(last -> calls.forEach(call -> subscriber.expectAfter(call.token(), last)));
-        long committed = effects.get(partition).log().last();
-        var request = new Request(connection, partition, calls, committed, faultFree);
-        long requestId = cluster.requests.expect(reply -> ended(request, ((ClientReply.Executed) reply).outcome()));
-        connection.worker.requireResponse(
-                requestId, new ClientRequest.Redis(batch), RedisDatabase.TIMEOUT_NANOS, () -> "no response: " + calls);
+    String nextToken() {
+        return "call:" + ++tokens;
     }
 
-    private static boolean has(List<RedisCall> calls, RedisCall.Kind kind) {
-        return calls.stream().anyMatch(call -> call.kind() == kind);
-    }
-
-    private void ended(Request request, RedisOutcome outcome) {
-        request.connection().isIdle = true;
-        switch (outcome) {
-            case RedisOutcome.Done done -> done(request, done);
-            case RedisOutcome.NotServed _ -> {
-                Violation.requireFaults(request.faultFree(), request.calls(), outcome);
-                flushes -= has(request.calls(), RedisCall.Kind.FLUSH) ? 1 : 0;
-                request.calls().forEach(call -> withoutEffect.put(call, request.partition()));
+    /** Sends a command that the model lacks, and passes on its reply. A failure is a violation if there are no faults. */
+    void sendUnchecked(
+            RedisLog log, SimulatedWorker worker, AtomicCommand command, boolean writes, Consumer<Reply> callback) {
+        boolean faultFree = cluster.isFaultFree();
+        int flushes = command.equals(InternalCommands.FLUSH) ? 1 : 0;
+        log.pendingFlushes += flushes;
+        long requestId = cluster.requests.expect(response -> {
+            RedisOutcome outcome = ((ClientReply.Executed) response).outcome();
+            log.pendingFlushes -= outcome instanceof RedisOutcome.NotServed ? flushes : 0;
+            if (outcome instanceof RedisOutcome.Done done && !(done.replies().getFirst() instanceof Reply.ErrorReply)) {
+                callback.accept(done.replies().getFirst());
+            } else {
+                log.requireFaults(faultFree, command, outcome);
             }
-            case RedisOutcome.Unknown _ -> {
-                Violation.requireFaults(request.faultFree(), request.calls(), outcome);
-                cluster.coverage().record(Coverage.RareEvent.REDIS_TIMED_OUT);
-            }
-            case RedisOutcome.ScriptMissing _, RedisOutcome.Blocked _, RedisOutcome.Woken _ ->
-                throw new IllegalStateException("the gateway handles " + outcome);
-        }
-    }
-
-    private void done(Request request, RedisOutcome.Done done) {
-        Connection connection = request.connection();
-        int partition = request.partition();
-        checkReplies(request, done.replies());
-        cluster.coverage().used(Feature.PIPELINES);
-        if (done.isRetry()) {
-            cluster.coverage().record(Coverage.RareEvent.REDIS_RETRIED);
-        }
-        if (done.publishedIndex() > 0) {
-            connection.lastPublished = Optional.of(new Publication.Predecessor(partition, done.publishedIndex()));
-        }
-        List<RedisCall> rest =
-                request.calls().subList(done.replies().size(), request.calls().size());
-        if (!rest.isEmpty()) {
-            cluster.coverage().record(Coverage.RareEvent.REDIS_PIPELINE_SPLIT);
-            connection.isIdle = false;
-            time.after(1, () -> {
-                if (connection.isOpen()) {
-                    send(connection, partition, rest, request.faultFree());
-                }
-            });
-        }
-    }
-
-    private void checkReplies(Request request, List<Reply> replies) {
-        int partition = request.partition();
-        RedisEffects committed = effects.get(partition);
-        RedisReplies check = new RedisReplies(committed, request.committedAtStart());
-        for (int i = 0; i < replies.size(); i++) {
-            RedisCall call = request.calls().get(i);
-            if (replies.get(i) instanceof Reply.ErrorReply(String text)
-                    && text.startsWith(Problem.DISK_FULL.redisError())) {
-                Violation.requireFaults(request.faultFree(), request.calls(), text);
-                withoutEffect.put(call, partition);
-                continue;
-            }
-            check.check(call, replies.get(i));
-            committed
-                    .positionOf(call.token())
-                    .ifPresentOrElse(
-                            at -> applied(request, call, at.index()), () -> withoutEffect.put(call, partition));
-        }
-    }
-
-    private void applied(Request request, RedisCall call, long index) {
-        RedisEffects committed = effects.get(request.partition());
-        durability.acknowledged(
-                request.partition(), committed.log().entry(index).position());
-        if (call.kind() == RedisCall.Kind.PUBLISH || call.kind() == RedisCall.Kind.SCRIPT) {
-            Bytes token = Bytes.utf8(call.token());
-            request.connection().lastMessage = committed.messages().reversed().stream()
-                    .filter(message -> message.publication().message().equals(token))
-                    .findFirst();
-        }
+        });
+        worker.request(requestId, new ClientRequest.Redis(log.batch(command, writes)), DatabaseClient.TIMEOUT_NANOS);
     }
 
     /** Checks at the end of a run that no call had an effect that its reply denied. */
-    @Override
-    public void check() {
-        withoutEffect.forEach((call, partition) -> effects.get(partition)
-                .positionOf(call.token())
-                .ifPresent(at -> {
-                    throw new Violation(
-                            Invariant.REFUSED_IS_NOT_APPLIED,
-                            "partition %d: %s had no effect according to its reply, but is committed at %s"
-                                    .formatted(partition, call, at));
-                }));
-        int committed = effects.stream().mapToInt(RedisEffects::flushes).sum();
-        if (committed > flushes) {
-            throw new Violation(
-                    Invariant.REPEATED_IS_DONE_ONCE,
-                    "%d calls of FLUSHDB have flushed the database %d times".formatted(flushes, committed));
+    void check() {
+        withoutEffect.forEach((call, log) -> log.stepOf(call).ifPresent(step -> {
+            throw log.violation(
+                    Invariant.REFUSED_IS_NOT_APPLIED,
+                    "%s had no effect according to its reply, but is in entry %d".formatted(call, step.index()));
+        }));
+    }
+
+    void checkRestored(List<RestoredState> partitions) {
+        logs.forEach(each -> each.checkRestored(partitions.get(each.log.partition)));
+    }
+
+    /** It has one request in flight, and sends the calls that the leader did not reach again, as a worker does. */
+    final class Connection {
+        private final SimulatedWorker worker;
+        private final long processEpoch;
+        private final Feature feature;
+        boolean isIdle = true;
+
+        /** The position of the last message, as reported by the leaders. */
+        private Optional<Publication.Predecessor> lastPublished = Optional.empty();
+
+        /** The token of the last acknowledged message. */
+        private Optional<String> lastMessage = Optional.empty();
+
+        /** @param feature the one that its writes use */
+        Connection(SimulatedWorker worker, Feature feature) {
+            this.worker = worker;
+            this.processEpoch = worker.processEpoch();
+            this.feature = feature;
+        }
+
+        boolean isOpen() {
+            return worker.isUp() && worker.processEpoch() == processEpoch;
+        }
+
+        void send(RedisLog log, List<RedisCall> calls, boolean faultFree) {
+            if (!isOpen()) {
+                return;
+            }
+            isIdle = false;
+            calls.forEach(log::sent);
+            lastMessage.ifPresent(last -> calls.forEach(call -> subscriber.expectAfter(call.token(), last)));
+            List<Form> forms = calls.stream().map(RedisCall::form).toList();
+            ClientRequest request = forms.contains(Form.HTTP)
+                    ? new ClientRequest.Write(calls.getFirst().httpWrite())
+                    : new ClientRequest.Redis(DatabaseClient.batch(
+                            cluster,
+                            log.log,
+                            log.database,
+                            calls.stream().map(RedisCall::atomicCommand).toList(),
+                            forms.stream().anyMatch(form -> form != Form.READ),
+                            forms.contains(Form.SCRIPT) ? List.of(RedisCall.SCRIPT) : List.of(),
+                            lastPublished));
+            var sent = new Request(log, calls, log.last(), log.log.last(), cluster.time.nanos(), faultFree);
+            long requestId = cluster.requests.expect(response -> ended(sent, response));
+            worker.requireResponse(requestId, request, DatabaseClient.TIMEOUT_NANOS, () -> "no response: " + calls);
+        }
+
+        private void ended(Request request, ClientReply response) {
+            isIdle = true;
+            switch (response) {
+                case ClientReply.Executed(RedisOutcome.Done done) -> done(request, done);
+                case ClientReply.Written(Outcome.Applied _) ->
+                    acknowledged(request.log(), request.calls().getFirst(), request.start());
+                case ClientReply.Written(Outcome.ConditionFailed _) ->
+                    withoutEffect.put(request.calls().getFirst(), request.log());
+                case ClientReply.Executed(RedisOutcome.NotServed _), ClientReply.Written(Outcome.NotApplied _) -> {
+                    boolean isBackpressure = response instanceof ClientReply.Written(Outcome outcome)
+                            && cluster.isBackpressure(outcome, request.sentNanos());
+                    request.log().requireFaults(request.faultFree() && !isBackpressure, request.calls(), response);
+                    request.calls().forEach(call -> withoutEffect.put(call, request.log()));
+                }
+                default -> {
+                    request.log().requireFaults(request.faultFree(), request.calls(), response);
+                    if (response instanceof ClientReply.Executed) {
+                        cluster.coverage().record(Coverage.RareEvent.REDIS_TIMED_OUT);
+                    }
+                }
+            }
+        }
+
+        private void done(Request request, RedisOutcome.Done done) {
+            RedisLog.Step previous = request.start();
+            for (int i = 0; i < done.replies().size(); i++) {
+                previous = checkReply(
+                        request, request.calls().get(i), done.replies().get(i), previous);
+            }
+            if (done.isRetry()) {
+                cluster.coverage().record(Coverage.RareEvent.REDIS_RETRIED);
+            }
+            if (done.publishedIndex() > 0) {
+                lastPublished =
+                        Optional.of(new Publication.Predecessor(request.log().log.partition, done.publishedIndex()));
+            }
+            List<RedisCall> rest = request.calls()
+                    .subList(done.replies().size(), request.calls().size());
+            if (!rest.isEmpty()) {
+                cluster.coverage().record(Coverage.RareEvent.REDIS_PIPELINE_SPLIT);
+                isIdle = false;
+                cluster.time.after(1, () -> send(request.log(), rest, request.faultFree()));
+            }
+        }
+
+        /** Returns the step that the next call of the pipeline must not precede. */
+        private RedisLog.Step checkReply(Request request, RedisCall call, Reply reply, RedisLog.Step previous) {
+            RedisLog log = request.log();
+            String error = reply instanceof Reply.ErrorReply(String text) ? text : "";
+            boolean needsLevel = error.endsWith(Errors.LONG_KEY) || error.endsWith(Errors.NEW_NAME);
+            if (needsLevel || error.startsWith(Problem.DISK_FULL.redisError())) {
+                log.requireFaults(request.faultFree() && !(needsLevel && cluster.has(Feature.UPGRADE)), call, error);
+                withoutEffect.put(call, log);
+                return previous;
+            }
+            List<String> actual = call.normalize(reply);
+            if (!call.hasEffect(actual)) {
+                withoutEffect.put(call, log);
+                return log.explain(call, actual, previous, request.startIndex())
+                        .orElseThrow(() -> log.violation(
+                                Invariant.LINEARIZABLE,
+                                "%s returned %s, but no state after entry %d explains that"
+                                        .formatted(call, reply, request.startIndex())));
+            }
+            RedisLog.Step step = acknowledged(log, call, previous);
+            if (!actual.equals(step.reply())) {
+                throw log.violation(
+                        Invariant.CONDITIONS_FOLLOW_THE_LOG,
+                        "%s returned %s, but in entry %d the log implies %s"
+                                .formatted(call, reply, step.index(), step.reply()));
+            }
+            return step;
+        }
+
+        /** Returns the step of an acknowledged write, which must come after {@code previous}. */
+        private RedisLog.Step acknowledged(RedisLog log, RedisCall call, RedisLog.Step previous) {
+            RedisLog.Step step = log.stepOf(call)
+                    .orElseThrow(() -> log.violation(Invariant.ACKNOWLEDGED_IS_COMMITTED, call + " is not committed"));
+            if (step.number() <= previous.number()) {
+                throw log.violation(Invariant.LINEARIZABLE, call + " ran before an earlier call");
+            }
+            if (call.commands().getFirst().contains("PUBLISH")) {
+                if (!subscriber.isCommitted(call.token())) {
+                    throw log.violation(Invariant.ACKNOWLEDGED_IS_COMMITTED, call + " has not published its token");
+                }
+                lastMessage = Optional.of(call.token());
+            }
+            cluster.coverage().used(feature);
+            durability.acknowledged(
+                    log.log.partition, log.log.entry(step.index()).position());
+            return step;
         }
     }
 }

@@ -1,16 +1,21 @@
 package io.quorate.simulation.client;
 
 import io.quorate.core.cluster.Now;
+import io.quorate.core.log.Change;
+import io.quorate.core.log.Entry;
+import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
 import io.quorate.core.watch.MessageFeed;
+import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedWorker;
 import io.quorate.simulation.machine.Invariant;
 import io.quorate.simulation.machine.Violation;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +37,12 @@ final class RedisSubscriber {
     private static final int END_POLLS = 150;
 
     private final SimulatedCluster cluster;
-    private final List<RedisEffects> effects;
+    private final ReplicaChecks invariants;
+
+    /** For each partition, the committed messages. */
+    private final List<List<MessageFeed.Delivery>> messages;
+
+    private final Map<String, MessageFeed.Delivery> byToken = new HashMap<>();
 
     /** For each token, the last message that was acknowledged to its connection before it was sent. */
     private final Map<String, MessageFeed.Delivery> predecessors = new HashMap<>();
@@ -47,16 +58,34 @@ final class RedisSubscriber {
     /** For each partition, the last committed entry when the subscription was acknowledged; empty until then. */
     private List<Long> subscribedAfter = List.of();
 
-    RedisSubscriber(SimulatedCluster cluster, List<RedisEffects> effects) {
+    RedisSubscriber(SimulatedCluster cluster, ReplicaChecks invariants) {
         this.cluster = cluster;
-        this.effects = effects;
-        this.passed = new int[effects.size()];
-        this.feed = new MessageFeed(effects.size(), _ -> Optional.empty());
+        this.invariants = invariants;
+        this.passed = new int[cluster.topology().partitions()];
+        this.messages = Stream.<List<MessageFeed.Delivery>>generate(ArrayList::new)
+                .limit(passed.length)
+                .toList();
+        this.feed = new MessageFeed(passed.length, _ -> Optional.empty());
+        invariants.onCommitted(this::committed);
     }
 
-    /** Notes that a message with this token must be delivered after an earlier one. */
-    void expectAfter(String token, MessageFeed.Delivery earlier) {
-        predecessors.put(token, earlier);
+    private void committed(Entry entry, int partition) {
+        for (Change change : entry.changes()) {
+            if (change instanceof Change.Publish(Publication publication)) {
+                var message = new MessageFeed.Delivery(partition, entry.index(), publication);
+                messages.get(partition).add(message);
+                byToken.put(publication.message().toString(), message);
+            }
+        }
+    }
+
+    boolean isCommitted(String token) {
+        return byToken.containsKey(token);
+    }
+
+    /** Notes that the message with a token must be delivered after a committed one. */
+    void expectAfter(String token, String earlier) {
+        predecessors.put(token, byToken.get(earlier));
     }
 
     /** Subscribes again at this worker after a disconnect, and sometimes at random. */
@@ -64,7 +93,7 @@ final class RedisSubscriber {
         if (!isConnected() || cluster.time.chance(RECONNECT_PROBABILITY)) {
             worker = any;
             processEpoch = any.processEpoch();
-            feed = new MessageFeed(effects.size(), _ -> Optional.empty());
+            feed = new MessageFeed(passed.length, _ -> Optional.empty());
             sync = feed.sync();
             subscribedAfter = List.of();
             poll();
@@ -100,8 +129,10 @@ final class RedisSubscriber {
             deliver(next.get());
         }
         if (subscribedAfter.isEmpty() && feed.synced(nowMillis()) >= sync) {
-            subscribedAfter = effects.stream().map(each -> each.log().last()).toList();
-            Arrays.setAll(passed, partition -> effects.get(partition).messages().size());
+            subscribedAfter = IntStream.range(0, passed.length)
+                    .mapToObj(partition -> invariants.committed(partition).last())
+                    .toList();
+            Arrays.setAll(passed, partition -> messages.get(partition).size());
         }
         boolean hasFailed = outcome instanceof FeedOutcome.NotServed;
         cluster.time.after(hasFailed ? RETRY_NANOS : 1, () -> {
@@ -117,7 +148,7 @@ final class RedisSubscriber {
     private void deliver(MessageFeed.Delivery delivery) {
         cluster.coverage().record(Coverage.RareEvent.MESSAGE_DELIVERED);
         int partition = delivery.partition();
-        List<MessageFeed.Delivery> committed = effects.get(partition).messages();
+        List<MessageFeed.Delivery> committed = messages.get(partition);
         if (committed.lastIndexOf(delivery) < 0) {
             throw violation(delivery, "which is not committed");
         }
@@ -145,7 +176,7 @@ final class RedisSubscriber {
 
     /** Returns the partition's first message that must be delivered and has not been. */
     private Optional<MessageFeed.Delivery> next(int partition) {
-        List<MessageFeed.Delivery> committed = effects.get(partition).messages();
+        List<MessageFeed.Delivery> committed = messages.get(partition);
         return passed[partition] < committed.size() ? Optional.of(committed.get(passed[partition])) : Optional.empty();
     }
 

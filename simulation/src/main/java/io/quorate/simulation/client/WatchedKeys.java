@@ -1,5 +1,6 @@
 package io.quorate.simulation.client;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.Revision;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
@@ -24,22 +25,22 @@ final class WatchedKeys extends FeatureClient {
     /** Lets a key expire, or a fault happen, before EXEC. */
     private static final long MAX_PAUSE_MICROS = 200_000;
 
-    private final List<RedisDatabase> databases;
+    private final RedisConnections redis;
 
-    WatchedKeys(SimulatedCluster cluster) {
+    WatchedKeys(SimulatedCluster cluster, RedisConnections redis) {
         super(cluster, SHARE, Feature.LONG_REQUESTS, Feature.PIPELINES);
-        this.databases = RedisDatabase.all(cluster);
+        this.redis = redis;
     }
 
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
-        RedisDatabase database = time.any(databases);
-        String key = RedisDatabase.HASH_TAG + "watched-" + time.random().nextInt(KEYS);
-        database.send(worker, DatabaseClient.parse("WATCH " + key), false, reply -> {
+        RedisLog log = time.any(redis.shared);
+        String key = RedisLog.UNCHECKED + "watched-" + time.random().nextInt(KEYS);
+        redis.sendUnchecked(log, worker, DatabaseClient.parse("WATCH " + key), false, reply -> {
             List<Reply> numbers = ((Reply.Array) reply).items();
             var watched =
                     new Revision(((Reply.Int) numbers.getFirst()).number(), ((Reply.Int) numbers.getLast()).number());
-            change(database, worker, transactions(key), () -> exec(database, worker, key, watched));
+            change(log, worker, transactions(key), () -> exec(log, worker, key, watched));
         });
     }
 
@@ -53,26 +54,27 @@ final class WatchedKeys extends FeatureClient {
     }
 
     /** Runs the transactions one after the other. */
-    private void change(RedisDatabase database, SimulatedWorker worker, List<List<String>> left, Runnable then) {
+    private void change(RedisLog log, SimulatedWorker worker, List<List<String>> left, Runnable then) {
         time.within(1, MAX_PAUSE_MICROS, () -> {
             if (left.isEmpty()) {
                 then.run();
             } else {
-                database.send(
+                redis.sendUnchecked(
+                        log,
                         worker,
-                        RedisDatabase.transaction(left.getFirst(), Map.of(), isLong()),
+                        transaction(left.getFirst(), Map.of()),
                         true,
-                        _ -> change(database, worker, left.subList(1, left.size()), then));
+                        _ -> change(log, worker, left.subList(1, left.size()), then));
             }
         });
     }
 
-    private void exec(RedisDatabase database, SimulatedWorker worker, String key, Revision watched) {
-        List<String> commands = List.of("SET " + RedisDatabase.HASH_TAG + "guarded value");
-        AtomicCommand exec = RedisDatabase.transaction(commands, Map.of(database.stored(key), watched), isLong());
-        database.send(worker, exec, true, reply -> {
+    private void exec(RedisLog log, SimulatedWorker worker, String key, Revision watched) {
+        List<String> commands = List.of("SET " + RedisLog.UNCHECKED + "guarded value");
+        AtomicCommand exec = transaction(commands, Map.of(log.stored(key), watched));
+        redis.sendUnchecked(log, worker, exec, true, reply -> {
             if (!(reply instanceof Reply.NullArray)) {
-                throw database.violation(
+                throw log.violation(
                         Invariant.CONDITIONS_FOLLOW_THE_LOG,
                         "EXEC returned %s, although %s had changed since %s".formatted(reply, key, watched));
             }
@@ -80,7 +82,8 @@ final class WatchedKeys extends FeatureClient {
         });
     }
 
-    private boolean isLong() {
-        return cluster.has(Feature.LONG_REQUESTS) && time.chance(0.5);
+    private AtomicCommand transaction(List<String> commands, Map<Bytes, Revision> watched) {
+        boolean isLong = cluster.has(Feature.LONG_REQUESTS) && time.chance(0.5);
+        return DatabaseClient.transaction(commands, watched, isLong, RedisLog.HASH_TAG);
     }
 }

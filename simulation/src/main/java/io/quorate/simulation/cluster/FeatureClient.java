@@ -1,10 +1,6 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.api.Bytes;
-import io.quorate.api.Record;
 import io.quorate.simulation.machine.Timeline;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The clients of one or more {@link Feature features}, with the checks of their responses. */
@@ -27,9 +23,6 @@ public abstract class FeatureClient {
 
     /** Sends some requests to the worker. If {@code faultFree}, they must succeed. */
     public abstract void operate(SimulatedWorker worker, boolean faultFree);
-
-    /** Checks a restore. The function returns the record of a stored key, even if it has expired. */
-    public void checkRestored(Function<Bytes, Optional<Record>> restored) {}
 
     /** Lets time pass, without faults, until the work of these clients is done. It is called in every run. */
     public void awaitEnd() {}

@@ -47,6 +47,8 @@ public enum InjectedBug {
     RETRY_LEAVES_NO_RECORD(
             Rule.RETRY_LOGS_ITS_END, "a retried Redis request does not stop a delayed attempt from running more of it"),
     FIRST_ATTEMPT_ANSWERS("a gateway accepts the reply to a first attempt after it has sent a retry"),
+    FLUSH_REACHES_NEIGHBORS(
+            Rule.FLUSH_SPARES_OTHER_DATABASES, "FLUSHDB clears the other databases of its partition too"),
     MESSAGE_BEFORE_COMMIT("subscribers receive the messages of uncommitted entries"),
     OVERWRITE_KEEPS_PAGES(
             Rule.OVERWRITE_DROPS_PAGES, "an HTTP write that replaces or deletes a collection leaves its pages behind"),
@@ -167,8 +169,11 @@ public enum InjectedBug {
     /** Returns the features without which the bug has no effect, or hardly any. */
     public List<Feature> needs() {
         return switch (this) {
-            case SCRIPT_APPLIED_TWICE, RETRY_LEAVES_NO_RECORD, FIRST_ATTEMPT_ANSWERS, MESSAGE_BEFORE_COMMIT ->
-                List.of(Feature.PIPELINES);
+            case SCRIPT_APPLIED_TWICE,
+                    RETRY_LEAVES_NO_RECORD,
+                    FIRST_ATTEMPT_ANSWERS,
+                    FLUSH_REACHES_NEIGHBORS,
+                    MESSAGE_BEFORE_COMMIT -> List.of(Feature.PIPELINES);
             case OVERWRITE_KEEPS_PAGES,
                     EXPIRY_KEEPS_PAGES,
                     GARBAGE_RECORD_DELETED_FIRST,

@@ -6,6 +6,7 @@ import io.quorate.api.Revision;
 import io.quorate.core.Checksums;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.key.Database;
+import io.quorate.core.log.Publication;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
@@ -42,7 +43,9 @@ import java.util.stream.Stream;
 public abstract class DatabaseClient extends FeatureClient {
     public static final Database DATABASE = new Database(9);
 
-    private static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
+    /** Long enough for several retries, and short enough that some requests time out. */
+    public static final long TIMEOUT_NANOS = 6_000 * Now.NANOS_PER_MILLI;
+
     private static final long POLL_MILLIS = 20;
     private static final long MAX_WAIT_MILLIS = 30_000;
     private static final int MAX_VALUE_BYTES = 4_096;
@@ -150,7 +153,7 @@ public abstract class DatabaseClient extends FeatureClient {
     }
 
     public RedisBatch batch(Database database, AtomicCommand command, boolean writes) {
-        return batch(database, command, writes, List.of());
+        return batch(cluster, log, database, List.of(command), writes, List.of(), Optional.empty());
     }
 
     /** Returns a write of one command, or else a transaction. */
@@ -162,7 +165,14 @@ public abstract class DatabaseClient extends FeatureClient {
     public RedisBatch script(Database database, String source, String arguments, boolean isLong) {
         RedisBatch.Script script = script(source);
         String call = "EVALSHA " + script.sha1() + " " + arguments;
-        return batch(database, transaction(List.of(call), isLong), true, List.of(script));
+        return batch(
+                cluster,
+                log,
+                database,
+                List.of(transaction(List.of(call), isLong)),
+                true,
+                List.of(script),
+                Optional.empty());
     }
 
     public static RedisBatch.Script script(String source) {
@@ -182,17 +192,23 @@ public abstract class DatabaseClient extends FeatureClient {
         return AtomicCommand.transaction(Stream.concat(parsed, marker).toList(), watched);
     }
 
-    private RedisBatch batch(
-            Database database, AtomicCommand command, boolean writes, List<RedisBatch.Script> scripts) {
+    public static RedisBatch batch(
+            SimulatedCluster cluster,
+            CommittedLog log,
+            Database database,
+            List<AtomicCommand> commands,
+            boolean writes,
+            List<RedisBatch.Script> scripts,
+            Optional<Publication.Predecessor> after) {
         return new RedisBatch(
-                partition,
+                log.partition,
                 cluster.topology().partitions(),
                 database,
                 MAX_VALUE_BYTES,
                 writes,
-                List.of(command),
+                commands,
                 scripts,
-                Optional.empty(),
+                after,
                 Optional.empty(),
                 Optional.empty(),
                 false);

@@ -1,6 +1,5 @@
 package io.quorate.simulation.transaction;
 
-import io.quorate.api.Partitioning;
 import io.quorate.core.backup.BackupPlan;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.Now;
@@ -16,7 +15,6 @@ import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.check.RestoredState;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.Feature;
-import io.quorate.simulation.cluster.FeatureClient;
 import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedController;
@@ -31,6 +29,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -66,7 +65,7 @@ public final class RestorePoints {
     private final Timeline time;
     private final ReplicaChecks invariants;
     private final RestoredTransactions transactions;
-    private final List<FeatureClient> clients;
+    private final Consumer<List<RestoredState>> redisCheck;
     private final Map<RoundId, Round> rounds = new HashMap<>();
     private long startedNanos;
 
@@ -80,12 +79,12 @@ public final class RestorePoints {
             SimulatedCluster cluster,
             ReplicaChecks invariants,
             TransactionCalls transactions,
-            List<FeatureClient> clients) {
+            Consumer<List<RestoredState>> redisCheck) {
         this.cluster = cluster;
         this.time = cluster.time;
         this.invariants = invariants;
         this.transactions = transactions.restored();
-        this.clients = clients;
+        this.redisCheck = redisCheck;
         if (cluster.has(Feature.BACKUPS)) {
             schedule();
             invariants.onCommitted(this::committed);
@@ -208,9 +207,7 @@ public final class RestorePoints {
             }
             partitions.add(state);
         });
-        Partitioning partitioning = cluster.topology().partitioning();
-        clients.forEach(client ->
-                client.checkRestored(key -> partitions.get(partitioning.of(key)).stored(key)));
+        redisCheck.accept(partitions);
         transactions.check(round.acknowledged(), round.positions(), partitions);
         partitions.forEach(RestoredState::checkPages);
     }

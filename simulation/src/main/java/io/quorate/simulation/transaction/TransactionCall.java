@@ -5,6 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.simulation.cluster.SimulatedRedis;
@@ -24,15 +25,19 @@ import java.util.stream.Stream;
  */
 record TransactionCall(String token, List<Bytes> reads, List<Bytes> absent, List<Bytes> puts, List<Bytes> deletes) {
     static final Bytes PREFIX = Bytes.utf8("account-");
-    static final List<Bytes> KEYS = IntStream.range(0, 6)
-            .mapToObj(number -> Bytes.utf8("account-" + number))
+    private static final int SHORT_KEYS = 6;
+
+    /** The last one is long. */
+    static final List<Bytes> KEYS = IntStream.rangeClosed(0, SHORT_KEYS)
+            .mapToObj(number ->
+                    Bytes.utf8("account-" + number + "~".repeat(number < SHORT_KEYS ? 0 : LongKeys.SHORT_BYTES)))
             .toList();
 
     private static final int FURTHER_KEYS = 2;
     private static final Bytes PADDING = Bytes.utf8("~".repeat(300));
 
-    static TransactionCall random(String token, RandomGenerator random) {
-        List<Bytes> keys = new ArrayList<>(KEYS);
+    static TransactionCall random(String token, boolean mayUseLongKey, RandomGenerator random) {
+        List<Bytes> keys = new ArrayList<>(mayUseLongKey ? KEYS : KEYS.subList(0, SHORT_KEYS));
         Collections.shuffle(keys, random);
         var call =
                 new TransactionCall(token, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());

@@ -13,6 +13,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.ForwardedRequest;
@@ -142,7 +143,10 @@ public final class TransactionCalls extends FeatureClient {
                     list(worker, faultFree);
                     return;
                 }
-                var call = TransactionCall.random("transaction-" + cluster.requests.nextId(), time.random());
+                // An upgrade may end without the feature level of long keys.
+                boolean mayUseLongKey = cluster.has(Feature.LONG_KEYS) && !(faultFree && cluster.has(Feature.UPGRADE));
+                var call = TransactionCall.random(
+                        "transaction-" + cluster.requests.nextId(), mayUseLongKey, time.random());
                 history.sent(call);
                 send(worker, new Sent(call, history.now(), 1, faultFree));
             });
@@ -213,6 +217,7 @@ public final class TransactionCalls extends FeatureClient {
     /** A long request does not lock the keys that it only reads, so one with both would be serialized before its commit. */
     private boolean mayBeLong(TransactionCall call) {
         return cluster.has(Feature.LONG_REQUESTS)
+                && !LongKeys.isLong(call.keys().getFirst())
                 && call.keys().stream().map(partitioning::of).distinct().count() == 1
                 && (!call.writes() || (call.deletes().isEmpty() && call.puts().containsAll(call.keys())));
     }

@@ -2,8 +2,8 @@ package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.core.cluster.SteadyClock;
-import io.quorate.simulation.client.CollectionModel;
-import io.quorate.simulation.client.CollectionModel.Stored;
+import io.quorate.simulation.client.RedisModel;
+import io.quorate.simulation.client.RedisModel.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ final class CollectionSteps {
     private final SplittableRandom random;
     private final String prefix;
     private final long farFutureMillis;
-    private final CollectionModel model = new CollectionModel(Map.of(), 0);
+    private final RedisModel model = new RedisModel(Map.of(), 0);
     private final List<String> commands = new ArrayList<>();
     private final List<String> replies = new ArrayList<>();
     private int serial;
@@ -103,7 +103,7 @@ final class CollectionSteps {
 
     private void add(String type) {
         String number = Integer.toString(++serial);
-        String element = CollectionModel.ELEMENT_PREFIX + (isOrdered(type) ? serial : random.nextInt(NAMES)) + PADDING;
+        String element = RedisModel.ELEMENT_PREFIX + (isOrdered(type) ? serial : random.nextInt(NAMES)) + PADDING;
         String key = prefix + type;
         switch (type) {
             case "hash" -> send("HSET", key, element, number);

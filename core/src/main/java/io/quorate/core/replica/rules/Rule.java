@@ -28,6 +28,8 @@ public enum Rule {
     RETRY_REUSES_REPLIES,
     /** A retry logs where it ends, so that a delayed attempt cannot run more of the batch. */
     RETRY_LOGS_ITS_END,
+    /** FLUSHDB clears only its own database, although others have keys with a similar prefix in its partition. */
+    FLUSH_SPARES_OTHER_DATABASES,
     /** An HTTP write that replaces or deletes a collection drops its pages. */
     OVERWRITE_DROPS_PAGES,
     /** An HTTP write that only changes the TTL of a collection keeps its pages. */

@@ -3,6 +3,7 @@ package io.quorate.core.replica.lead.redis;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Record;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Publication;
@@ -216,7 +217,8 @@ final class RedisBatchLog implements ChangeSink {
     private void clear(Reply reply, KeyRanges keys) {
         record(changed);
         openEntry.close();
-        openEntry.add(new Change.Clear(keys));
+        boolean isExact = context.rules.enforces(Rule.FLUSH_SPARES_OTHER_DATABASES);
+        openEntry.add(new Change.Clear(isExact ? keys : KeyRanges.withPrefixes(List.of(Database.COMMON_PREFIX))));
         add(reply);
         changed = replies.size();
         record(changed);

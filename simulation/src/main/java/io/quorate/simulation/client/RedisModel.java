@@ -6,16 +6,20 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
- * A model of the collection commands that the simulation and the torture test send, independent of the core. A value
- * of any type is a plain list of elements, and a reply has the form of {@link CollectionCall#flatten}.
+ * A model of the Redis commands that the simulation and the torture test send, independent of the core. A collection of
+ * any type is a plain list of elements, and a reply has the form of {@link RedisCall#normalize}.
  */
-public final class CollectionModel {
+public final class RedisModel {
 
     /** Distinguishes elements from other arguments. */
     public static final String ELEMENT_PREFIX = "element:";
+
+    static final List<String> NIL = List.of("nil");
 
     private static final List<String> OK = List.of("OK");
     private static final List<String> WRONG_TYPE = List.of("WRONGTYPE");
@@ -24,7 +28,7 @@ public final class CollectionModel {
      * A value and its expiry in log time.
      *
      * @param type as TYPE returns it
-     * @param values the hash value, score or stream ID that each element was given
+     * @param values the hash value, score or stream ID that each element was given. A string has its text under the empty name
      */
     public record Stored(
             String type,
@@ -32,6 +36,10 @@ public final class CollectionModel {
             Map<String, String> values,
             long expiresMillis,
             Map<String, Long> fieldExpiries) {
+        String text() {
+            return values.getOrDefault("", "");
+        }
+
         Stored withoutFieldsDueBy(long millis) {
             return fieldExpiries.isEmpty()
                     ? this
@@ -49,7 +57,7 @@ public final class CollectionModel {
     private final Map<String, Stored> keys;
     private final long nowMillis;
 
-    public CollectionModel(Map<String, Stored> before, long logTimeMillis) {
+    public RedisModel(Map<String, Stored> before, long logTimeMillis) {
         this.keys = new HashMap<>(before);
         this.nowMillis = logTimeMillis;
         keys.values().removeIf(stored -> stored.expiresMillis() <= logTimeMillis);
@@ -64,11 +72,16 @@ public final class CollectionModel {
         String key = command.get(1);
         return switch (command.getFirst()) {
             case "DEL" -> number(keys.remove(key) == null ? 0 : 1);
-            case "SET" -> {
-                long expiresMillis = command.contains("PX") ? nowMillis + lastNumber(command) : Record.NEVER;
-                keys.put(key, new Stored("string", List.of(), Map.of(), expiresMillis, Map.of()));
-                yield OK;
-            }
+            case "PUBLISH" -> number(0);
+            case "KEYS" -> keys.keySet().stream().sorted().toList();
+            case "GET", "JSON.GET" -> get(key);
+            case "SET" -> set(command, command.get(2));
+            case "JSON.SET" -> set(command, command.get(3));
+            case "INCR" -> List.of(edit(key, text -> Integer.toString(Integer.parseInt(text) + 1)));
+            case "JSON.ARRAPPEND" ->
+                number(edit(key, text -> text.replace("]", "," + command.getLast() + "]"))
+                        .split(",", -1)
+                        .length);
             case "PEXPIRE", "PEXPIREAT" -> {
                 long expiresMillis =
                         (command.getFirst().equals("PEXPIRE") ? nowMillis : 0) + Long.parseLong(command.getLast());
@@ -85,6 +98,35 @@ public final class CollectionModel {
         };
     }
 
+    static boolean isElement(String argument) {
+        return argument.startsWith(ELEMENT_PREFIX);
+    }
+
+    List<String> get(String key) {
+        return keys.containsKey(key) ? List.of(keys.get(key).text()) : NIL;
+    }
+
+    private List<String> set(List<String> command, String text) {
+        String key = command.get(1);
+        if (command.contains("NX") && keys.containsKey(key)) {
+            return NIL;
+        }
+        List<String> reply = command.contains("GET") ? get(key) : OK;
+        keys.put(key, string(text, command.contains("PX") ? nowMillis + lastNumber(command) : Record.NEVER));
+        return reply;
+    }
+
+    /** Changes an existing string, and returns its new text. */
+    private String edit(String key, UnaryOperator<String> change) {
+        Stored before = Objects.requireNonNull(keys.get(key));
+        keys.put(key, string(change.apply(before.text()), before.expiresMillis()));
+        return get(key).getFirst();
+    }
+
+    private static Stored string(String text, long expiresMillis) {
+        return new Stored("string", List.of(), Map.of("", text), expiresMillis, Map.of());
+    }
+
     private boolean store(String key, Optional<Stored> value) {
         value.ifPresent(stored -> keys.put(key, stored));
         return value.isPresent();
@@ -95,7 +137,7 @@ public final class CollectionModel {
             return WRONG_TYPE;
         }
         List<String> popped = run(List.of("RPOP", source, "1"));
-        if (popped.stream().anyMatch(CollectionCall::isElement)) {
+        if (popped.stream().anyMatch(RedisModel::isElement)) {
             run(List.of("LPUSH", destination, popped.getFirst()));
         }
         return popped;
@@ -154,7 +196,7 @@ public final class CollectionModel {
     }
 
     private static List<String> change(List<String> command, List<String> elements, Map<String, String> values) {
-        List<String> given = command.stream().filter(CollectionCall::isElement).toList();
+        List<String> given = command.stream().filter(RedisModel::isElement).toList();
         int size = elements.size();
         for (String element : given) {
             switch (command.getFirst()) {
