@@ -230,8 +230,8 @@ class MultiKeyCommandsTest {
                 .startsWith(
                         "{\"key\":\"a\",\"outcome\":\"applied\",\"revision\":\"7-41\",\"existed\":false}",
                         "{\"key\":\"a\",\"error\":\"condition-failed\",\"outcome\":\"not_applied\",\"detail\":\"The"
-                                + " condition failed; nothing was written.\"}",
-                        "{\"key\":\"a\",\"error\":\"key-not-found\",\"outcome\":\"not_applied\",\"detail\":\"Key a does not exist.\"}");
+                                + " key does not exist; nothing was written.\"}",
+                        "{\"key\":\"a\",\"error\":\"key-not-found\",\"outcome\":\"not_applied\",\"detail\":\"Key 'a' does not exist.\"}");
     }
 
     @Test
@@ -247,7 +247,7 @@ class MultiKeyCommandsTest {
         assertThat(requests.getLast())
                 .isEqualTo(
                         "POST /batch {\"atomic\":true,\"items\":[" + "{\"op\":\"add\",\"key\":\"{t}a\",\"add\":1}]}");
-        assertThat(errors.toString()).contains("The condition of item 0 failed");
+        assertThat(errors.toString()).contains("The key of item 0");
     }
 
     @Test

@@ -63,7 +63,7 @@ class PointInTimeIT {
             run(cluster, 0, "database", "allow-writes");
             run(cluster, 0, "database", "limit", "1", "2MiB");
             assertThat(run(cluster, 1, "restore", target, at, "--db=1", "--prefix=list"))
-                    .contains("Nothing was restored", "above 2.0 MiB", "its limit was 1,024.0 MiB");
+                    .contains("Nothing was restored", "limit of 2,097,152 bytes", "its limit was 1,024.0 MiB");
             run(cluster, 0, "backup", "stop");
         }
         try (ClusterUnderTest restored = cluster("undone")) {

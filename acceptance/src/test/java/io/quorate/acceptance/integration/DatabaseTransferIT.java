@@ -175,8 +175,7 @@ class DatabaseTransferIT {
         assertThat(quorate(4, "restore --prefix { " + backup)).doesNotContain("--db");
         assertThat(quorate(2, "restore --prefix {redis:16}user: " + backup)).contains("use 'user:' with --db 0.");
         assertThat(quorate(0, "restore --db 0 --prefix user: " + backup)).contains("1 written", "went to database 0.");
-        assertThat(quorate(0, "restore --db 0 --into-db 5 --prefix-with old: " + backup))
-                .contains("2 written");
+        assertThat(quorate(0, "restore --db 0:5 --prefix-with old: " + backup)).contains("2 written");
 
         assertThat(keys(0)).containsOnly("user:42");
         assertThat(keys(5)).containsOnly("old:user:42", "old:other");

@@ -5,104 +5,100 @@ import io.quorate.client.ListOptions;
 import io.quorate.client.ListingEndedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
-import io.quorate.client.RecordsResult;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.Key;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
-import io.quorate.transfer.admin.AdminClient;
-import io.quorate.transfer.cluster.ClusterKeys;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The option {@code --db} of a command that names keys. */
 public final class DatabaseOption {
-    private static final int MAX_NAME_CHARS = 128;
-
     @Option(
             names = "--db",
             paramLabel = "N",
+            converter = Parser.class,
             description = "The database, from 0 to 255. Redis clients start in 0. Default: the sharded database.")
     private @Nullable Integer number;
 
-    /** Returns the number, if the option is given. */
-    public Optional<Integer> number() throws CommandFailedException {
-        if (number != null && !Numbering.isValid(number)) {
-            throw CommandFailedException.usage("--db must be from 0 to 255, not " + number + ".");
+    /** Parses the number of a database in any option or argument. */
+    public static final class Parser implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            if (!text.matches("\\d{1,9}") || !Numbering.isValid(Integer.parseInt(text))) {
+                throw new TypeConversionException("a database must be from 0 to 255, not " + text);
+            }
+            return Integer.valueOf(text);
         }
+    }
+
+    /** Returns the number, if the option is given. */
+    public Optional<Integer> number() {
         return Optional.ofNullable(number);
     }
 
     /** Returns the query parameter, with its ampersand. */
-    public String parameter() throws CommandFailedException {
-        return number().map(given -> "&db=" + given).orElse("");
+    public String parameter() {
+        return number == null ? "" : "&db=" + number;
     }
 
-    /** Returns the client of the database, after checking a key or a prefix. */
-    public QuorateClient select(QuorateClient client, String name) throws CommandFailedException {
-        check(name, new ClusterKeys(client)::numbering);
-        return number().map(client::database).orElse(client);
+    /** Returns the client of the database. */
+    public QuorateClient select(QuorateClient client) {
+        return number == null ? client : client.database(number);
     }
 
-    /** Rejects a key or a prefix that spells out another database. Only for such a one does it ask the cluster. */
-    public void check(String name, AdminClient.Call<Numbering> cluster) throws CommandFailedException {
-        if (Database.SHARDED.isForeign(Bytes.utf8(name))) {
-            prefix(number(), name, cluster.run());
+    /** Returns the database of a name or a prefix, which by default is the sharded one, unless the name spells out another. */
+    public static Database of(Optional<Integer> number, Bytes name, Numbering numbering) throws CommandFailedException {
+        if (!Numbering.isValid(number.orElse(0))) {
+            throw CommandFailedException.usage("--db must name a database from 0 to 255.");
         }
-    }
-
-    /** Returns the keys with a prefix in a database, which by default is the sharded one. */
-    public static KeyPrefix prefix(Optional<Integer> number, String prefix, Numbering numbering)
-            throws CommandFailedException {
         Database database = number.map(numbering::database).orElse(Database.SHARDED);
-        Optional<String> misspelling = numbering.misspelling(database, Bytes.utf8(prefix), "--db %d");
+        Optional<String> misspelling = numbering.misspelling(database, name, "--db %d");
         if (misspelling.isPresent()) {
             throw CommandFailedException.usage("A" + misspelling.get().substring(1) + ".");
         }
-        return KeyPrefix.of(database, Bytes.utf8(prefix));
+        return database;
     }
 
-    /** The same for a command that covers all databases unless it has a number or a prefix. */
+    /** Returns the keys of a transfer, which covers all databases unless it has a number or a prefix. */
     public static KeyPrefix scope(Optional<Integer> number, String prefix, Numbering numbering)
             throws CommandFailedException {
-        return number.isEmpty() && prefix.isEmpty() ? KeyPrefix.ALL : prefix(number, prefix, numbering);
+        Bytes name = Bytes.utf8(prefix);
+        return number.isEmpty() && name.isEmpty() ? KeyPrefix.ALL : KeyPrefix.of(of(number, name, numbering), name);
     }
 
     /** Returns the hint for a key that is missing, if no database was given and the user finds it in database 0. */
     public Optional<String> keyHint(QuorateClient client, Bytes key) {
-        return (number == null ? otherThanZero(client) : Optional.<Integer>empty())
-                .filter(_ -> client.database(0).getRecords(List.of(key)) instanceof RecordsResult.Records found
-                        && found.records().getFirst().isPresent())
-                .map(sharded -> "Key '" + KeyText.printable(key, MAX_NAME_CHARS) + "' does not exist in database "
-                        + sharded + ", but it does in database 0. Add --db 0.");
+        return shardedIfOnlyInZero(
+                        client,
+                        each -> each.getRecords(List.of(key))
+                                .orThrow()
+                                .getFirst()
+                                .isPresent())
+                .map(sharded -> "Key '" + Key.printable(key) + "' does not exist in database " + sharded
+                        + ", but it does in database 0. Add --db 0.");
     }
 
-    /** The same for a prefix. It checks that the sharded database has no such key. */
+    /** The same for a prefix. */
     public Optional<String> prefixHint(QuorateClient client, String prefix) {
-        return number == null ? hint(client, prefix) : Optional.empty();
-    }
-
-    /** Like {@link #prefixHint}, without the option. */
-    public static Optional<String> hint(QuorateClient client, String prefix) {
         ListOptions first = ListOptions.of(prefix).pageSize(1);
-        try {
-            return otherThanZero(client)
-                    .filter(_ -> client.database(0).list(first).iterator().hasNext()
-                            && !client.list(first).iterator().hasNext())
-                    .map(sharded -> "No key in database " + sharded + " has the prefix '" + prefix
-                            + "', but some in database 0 do. Add --db 0.");
-        } catch (ListingEndedException unknown) {
-            return Optional.empty();
-        }
+        return shardedIfOnlyInZero(client, each -> each.list(first).iterator().hasNext())
+                .map(sharded -> "No key in database " + sharded + " has the prefix '" + prefix
+                        + "', but some in database 0 do. Add --db 0.");
     }
 
-    /** Returns the number of the sharded database, unless that is 0 or unknown. */
-    private static Optional<Integer> otherThanZero(QuorateClient client) {
+    private Optional<Integer> shardedIfOnlyInZero(QuorateClient client, Predicate<QuorateClient> hasIt) {
         try {
-            return Optional.of(client.shardedDatabase()).filter(sharded -> sharded != 0);
-        } catch (QuorateException unknown) {
+            int sharded = number == null ? client.shardedDatabase() : 0;
+            return Optional.of(sharded)
+                    .filter(_ -> sharded != 0 && hasIt.test(client.database(0)) && !hasIt.test(client));
+        } catch (QuorateException | ListingEndedException unknown) {
             return Optional.empty();
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.http.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Value;
+import io.quorate.api.ValueForm;
 import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
 import java.util.Base64;
@@ -9,36 +10,44 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Parses the JSON members {@code key} or {@code keyBase64}, {@code value} or {@code valueBase64}, and {@code
- * contentType}.
+ * contentType}, for requests and for the records of an import.
  */
-final class ValueMembers {
+public final class ValueMembers {
     private ValueMembers() {}
 
     /** The object must come from {@link io.quorate.platform.text.JsonDocuments}, which makes every value a string. */
-    static Value value(JsonNode object) {
-        JsonNode text = object.path("value");
-        JsonNode base64 = object.path("valueBase64");
+    public static Value value(JsonNode object) {
+        Bytes bytes = bytes(object, "value", "valueBase64");
+        return object.has("value") && !object.has("contentType")
+                ? new Value(bytes, "", ValueForm.JSON)
+                : Value.raw(bytes, contentType(object));
+    }
+
+    public static Bytes key(JsonNode object) {
+        return bytes(object, "key", "keyBase64");
+    }
+
+    /** Reads text from one member, or binary data from the other. */
+    public static Bytes bytes(JsonNode object, String name, String base64Name) {
+        JsonNode text = object.path(name);
+        JsonNode base64 = object.path(base64Name);
         if (text.isMissingNode() == base64.isMissingNode()) {
-            throw ProblemException.badRequest("Exactly one of value and valueBase64 is required.");
+            throw ProblemException.badRequest("Exactly one of " + name + " and " + base64Name + " is required.");
         }
-        return base64.isMissingNode()
-                ? textValue(object, text("The value", text))
-                : Value.raw(bytes("valueBase64", base64), contentType(object));
-    }
-
-    private static Value textValue(JsonNode object, String text) {
-        return object.has("contentType") ? Value.raw(Bytes.utf8(text), contentType(object)) : Value.json(text);
-    }
-
-    private static String text(String what, JsonNode text) {
+        if (text.isMissingNode()) {
+            return decoded(base64Name, base64);
+        }
+        if (!text.isString()) {
+            throw ProblemException.badRequest(name + " must be a string.");
+        }
         if (JsonValue.hasLoneSurrogate(text.stringValue())) {
             throw ProblemException.badRequest(
-                    what + " contains an unpaired surrogate, which cannot be encoded as UTF-8.");
+                    "The " + name + " contains an unpaired surrogate, which cannot be encoded as UTF-8.");
         }
-        return text.stringValue();
+        return Bytes.utf8(text.stringValue());
     }
 
-    private static Bytes bytes(String name, JsonNode base64) {
+    private static Bytes decoded(String name, JsonNode base64) {
         if (!base64.isString()) {
             throw ProblemException.badRequest(name + " must be a Base64 string.");
         }
@@ -58,17 +67,5 @@ final class ValueMembers {
             throw ProblemException.badRequest("contentType must be a string of printable ASCII.");
         }
         return MediaTypes.stored(type.stringValue());
-    }
-
-    static Bytes key(JsonNode object) {
-        JsonNode text = object.path("key");
-        JsonNode base64 = object.path("keyBase64");
-        if (text.isMissingNode() == base64.isMissingNode()) {
-            throw ProblemException.badRequest("Exactly one of key and keyBase64 is required.");
-        }
-        if (base64.isMissingNode() && !text.isString()) {
-            throw ProblemException.badRequest("key must be a string.");
-        }
-        return base64.isMissingNode() ? Bytes.utf8(text("The key", text)) : bytes("keyBase64", base64);
     }
 }

@@ -33,8 +33,6 @@ import io.quorate.transfer.cluster.ClusterReads;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.WholeKey;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,33 +79,31 @@ final class NodeReads implements ClusterReads {
 
     @Override
     public Optional<Record> libraries() throws RequestFailedException {
-        return read(List.of(InternalRecord.FUNCTIONS.in(Database.SHARDED))).getFirst();
+        return Optional.ofNullable(
+                read(InternalRecord.FUNCTIONS, List.of(Database.SHARDED)).get(Database.SHARDED));
     }
 
     @Override
     public Map<Database, Bytes> indexes(KeyPrefix scope) throws RequestFailedException {
-        List<Bytes> keys =
-                Database.UNSHARDED.stream().map(InternalRecord.INDEXES::in).toList();
-        Iterator<Optional<Record>> records = read(keys).iterator();
         Map<Database, Bytes> found = new TreeMap<>();
-        keys.forEach(key -> records.next()
-                .ifPresent(record -> found.put(Database.of(key), record.value().bytes())));
+        read(InternalRecord.INDEXES, Database.UNSHARDED)
+                .forEach(
+                        (database, record) -> found.put(database, record.value().bytes()));
         return found;
     }
 
-    private List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
-        List<CompletableFuture<ClientReply>> replies = keys.stream()
-                .map(key -> send(new ClientRequest.Read(ReadRequest.linearizable(key))))
+    private Map<Database, Record> read(InternalRecord kind, List<Database> databases) throws RequestFailedException {
+        List<CompletableFuture<ClientReply>> replies = databases.stream()
+                .map(each -> send(new ClientRequest.Read(ReadRequest.linearizable(kind.in(each)))))
                 .toList();
-        List<Optional<Record>> records = new ArrayList<>();
-        for (CompletableFuture<ClientReply> reply : replies) {
-            records.add(
-                    switch (((ClientReply.Read) limits.await(reply)).outcome()) {
-                        case ReadOutcome.Found found -> Optional.of(found.record());
-                        case ReadOutcome.Missing _ -> Optional.empty();
-                        case ReadOutcome.NotServed(Problem problem, String detail) ->
-                            throw RequestFailedException.notApplied(problem, detail);
-                    });
+        Map<Database, Record> records = new TreeMap<>();
+        for (int at = 0; at < databases.size(); at++) {
+            switch (((ClientReply.Read) limits.await(replies.get(at))).outcome()) {
+                case ReadOutcome.Found found -> records.put(databases.get(at), found.record());
+                case ReadOutcome.Missing _ -> {}
+                case ReadOutcome.NotServed(Problem problem, String detail) ->
+                    throw RequestFailedException.notApplied(problem, detail);
+            }
         }
         return records;
     }
@@ -126,10 +122,7 @@ final class NodeReads implements ClusterReads {
         while (!scan.isFinished()) {
             List<ScanRequest> requests = scan.nextRequests();
             List<CompletableFuture<ClientReply>> replies = requests.stream()
-                    .map(each -> send(
-                            cursor.id().isEmpty()
-                                    ? new ClientRequest.Scan(each)
-                                    : cursor.request(each, partitioning.partitions())))
+                    .map(each -> send(cursor.request(each, partitioning.partitions())))
                     .toList();
             for (int index = 0; index < requests.size(); index++) {
                 scan.onReply(requests.get(index).partition(), Cursors.Snapshot.page(limits.await(replies.get(index))));

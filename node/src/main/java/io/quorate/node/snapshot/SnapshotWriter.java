@@ -32,7 +32,7 @@ final class SnapshotWriter {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
 
     /** Leaders move many times after a node has joined, and a job does not try again. */
-    private static final int MAX_EXPORTS = 8;
+    private static final int MAX_RESTARTS = 31;
 
     /** What the node's worker knows of its cluster. */
     record Cluster(ClusterMap map, Numbering numbering) {}
@@ -77,13 +77,14 @@ final class SnapshotWriter {
             Cluster cluster = cluster(limits);
             ClusterReads reads = new NodeReads(
                     loop(), cluster.map().partitioning(), cluster.numbering(), limits, temporary.resolveSibling(""));
-            try (RdbTarget target =
-                    new RdbTarget(temporary, format, DatabaseMapping.ALL, reads, new Warnings(log::warn))) {
+            Warnings warnings = new Warnings(log::warn);
+            try (RdbTarget target = new RdbTarget(temporary, format, DatabaseMapping.ALL, reads, warnings)) {
                 if (isFunctionsOnly) {
                     target.open(KeyPrefix.ALL, false);
                     target.finish();
                 } else {
-                    export(reads, target, progress);
+                    new Exporter(reads, RedisPort.NONE, KeyPrefix.ALL, target, progress, warnings)
+                            .run("", false, MAX_RESTARTS);
                 }
             }
             limits.checkCancellation();
@@ -91,21 +92,6 @@ final class SnapshotWriter {
             return cluster;
         } catch (CommandFailedException failure) {
             throw new IOException(failure.getMessage(), failure);
-        }
-    }
-
-    private void export(ClusterReads reads, RdbTarget target, LongConsumer progress)
-            throws IOException, CommandFailedException {
-        for (int exports = 1; ; exports++) {
-            try {
-                new Exporter(reads, RedisPort.NONE, KeyPrefix.ALL, target, progress, new Warnings(log::warn))
-                        .run("", false);
-                return;
-            } catch (RequestFailedException failure) {
-                if (exports == MAX_EXPORTS || !failure.is(Problem.POSITION_GONE)) {
-                    throw failure;
-                }
-            }
         }
     }
 

@@ -2,7 +2,6 @@ package io.quorate.storage.backup;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.CollectionType;
-import io.quorate.core.collection.CompactSize;
 import io.quorate.core.collection.PageSource;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
@@ -64,20 +63,6 @@ final class PageFile implements PageSource, AutoCloseable {
             }
         }
         throw new BackupException("the backup lacks a page of a " + type.label() + ": choose an earlier restore point");
-    }
-
-    /** Returns the {@link CompactSize} of the pages of a collection. */
-    long bytesOf(Bytes id) {
-        long bytes = 0;
-        for (Bytes first = id; first != null && first.startsWith(id); first = blocks.higherKey(first)) {
-            for (Iterator<KeyRecord> pages = blockOf(first); pages.hasNext(); ) {
-                KeyRecord page = pages.next();
-                bytes += page.key().startsWith(id)
-                        ? CompactSize.ofPage(page.record().value().bytes())
-                        : 0;
-            }
-        }
-        return bytes;
     }
 
     private Iterator<KeyRecord> blockOf(Bytes pageKey) {

@@ -8,7 +8,6 @@ import io.quorate.api.Value;
 import io.quorate.core.backup.Coverage;
 import io.quorate.core.backup.EntryRange;
 import io.quorate.core.backup.RestorePoint;
-import io.quorate.core.collection.CompactSize;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
@@ -388,23 +387,12 @@ public final class Replay implements AutoCloseable {
      * can no longer be opened. It keeps the pages that it has read, so open a large one again for each part.
      */
     public StoredCollection open(KeyedRecord collection) {
-        loadPages(collection);
-        return StoredCollection.open(collection.record().value(), pageFile);
-    }
-
-    /** Returns the {@link CompactSize} of a value that {@link #records} has just returned, with its pages. */
-    public long valueBytes(KeyedRecord each) {
-        loadPages(each);
-        Bytes id = StoredCollection.idOf(each.record().value());
-        return CompactSize.ofValue(each.record().value()) + (id.isEmpty() ? 0 : pageFile.bytesOf(id));
-    }
-
-    private void loadPages(KeyedRecord collection) {
         int number = partitioning.of(collection.key());
         if (number != partitionInFile && ownsPages(collection.record())) {
             pageFile.fill(untilEmpty(new Merge(number, pages)::next).iterator());
             partitionInFile = number;
         }
+        return StoredCollection.open(collection.record().value(), pageFile);
     }
 
     private static boolean ownsPages(Record record) {

@@ -1,6 +1,7 @@
 package io.quorate.transfer.admin;
 
 import io.quorate.api.Problem;
+import io.quorate.client.QuorateException;
 import io.quorate.client.Refusal;
 import io.quorate.client.protocol.ProblemBody;
 import io.quorate.platform.failure.CommandFailedException;
@@ -50,6 +51,13 @@ public final class RequestFailedException extends CommandFailedException {
                 : of(refusal);
     }
 
+    /** For a command whose only call has failed. */
+    public static RequestFailedException of(QuorateException failure) {
+        return failure instanceof QuorateException.OutcomeUnknown
+                ? unknownOutcome(failure.why().detail())
+                : notApplied(failure.why());
+    }
+
     /** Like {@link #notApplied(Refusal)}, for one step of a command whose earlier steps may have made changes. */
     public static RequestFailedException of(Refusal refusal) {
         return new RequestFailedException(NOT_APPLIED, withHint(refusal));
@@ -89,8 +97,16 @@ public final class RequestFailedException extends CommandFailedException {
                 : new RequestFailedException(outcome, withHint(refusal));
     }
 
-    /** Adds command-line advice to authentication and authorization errors. */
+    /** Replaces the parameter {@code db} in a server's advice with the option. */
+    public static String withOption(String advice) {
+        return advice.replaceFirst("(with|use|Add) db=(\\d+)\\.", "$1 --db $2.");
+    }
+
+    /** Adds command-line advice to authentication and authorization errors, and to that for a key in another database. */
     private static Refusal withHint(Refusal refusal) {
+        if (refusal.is(Problem.BAD_REQUEST)) {
+            return new Refusal(refusal.type(), refusal.retryable(), withOption(refusal.detail()));
+        }
         if (refusal.is(Problem.UNAUTHENTICATED)) {
             return followedBy(
                     refusal,

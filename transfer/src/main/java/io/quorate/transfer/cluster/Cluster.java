@@ -8,6 +8,7 @@ import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.net.HostPort;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.redis.RedisSockets;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.ServerKind;
@@ -41,52 +42,48 @@ public record Cluster(ClusterKeys keys, AdminClient controllers, Sockets sockets
     }
 
     /** @param id the cluster's UUID, which a resumed transfer must match */
-    public record Identity(String id, int partitions, Numbering numbering) {
-        public static final Identity UNKNOWN = new Identity("", 0, Numbering.DEFAULT);
+    public record Identity(String id, int partitions) {
+        public static final Identity UNKNOWN = new Identity("", 0);
     }
-
-    /**
-     * A database that may evict what a transfer writes.
-     *
-     * @param number that of its clients
-     * @param bytes its size; 0 if that is unknown
-     */
-    public record EvictingDatabase(int number, SizeLimit limit, long bytes) {}
 
     /** Returns {@link Identity#UNKNOWN} on failure; the first key request then retries and reports the error. */
     public Identity identity() {
         try {
             JsonNode map = controllers.json("/map");
             return new Identity(
-                    map.path("cluster").asString(""),
-                    map.path("partitions").asInt(0),
-                    new Numbering(map.path("shardedDatabase").asInt(0)));
+                    map.path("cluster").asString(""), map.path("partitions").asInt(0));
         } catch (RequestFailedException unavailable) {
             return Identity.UNKNOWN;
         }
     }
 
-    /** Returns none if no controller tells, as for a user without {@code monitor}. */
-    public Map<Database, EvictingDatabase> evicting() {
-        Map<Database, EvictingDatabase> found = new TreeMap<>();
-        try {
-            Numbering numbering = keys.numbering();
-            for (AdminApi.Database each : controllers
-                    .get("/admin/databases", AdminApi.DatabaseList.class)
-                    .limited(numbering.sharded())) {
-                Database database = numbering.database(each.database());
-                SizeLimit.Policy.parse(each.policy())
-                        .filter(policy -> policy.mayEvict(true))
-                        .map(policy -> new SizeLimit(database, each.maxBytes(), policy))
-                        .ifPresent(limit -> found.put(
-                                database,
-                                new EvictingDatabase(
-                                        each.database(), limit, each.bytes().orElse(0L))));
-            }
-        } catch (RequestFailedException unknown) {
-            // The transfer does not depend on the answer for the integrity of its keys.
+    /** Returns the databases that have a size limit. It needs the permission {@code monitor}. */
+    public Map<Database, DatabaseLimit> limits() throws RequestFailedException {
+        AdminApi.DatabaseList list = controllers.get("/admin/databases", AdminApi.DatabaseList.class);
+        Numbering numbering = keys.numbering();
+        Map<Database, DatabaseLimit> found = new TreeMap<>();
+        for (AdminApi.Database each : list.limited(numbering.sharded())) {
+            Database database = numbering.database(each.database());
+            SizeLimit.Policy.parse(each.policy())
+                    .map(policy -> new SizeLimit(database, each.maxBytes(), policy))
+                    .ifPresent(limit -> found.put(
+                            database,
+                            new DatabaseLimit(
+                                    each.database(), limit, each.bytes().orElse(0L))));
         }
         return found;
+    }
+
+    /** Returns those that may evict what a transfer writes; none if no controller tells. */
+    public Map<Database, DatabaseLimit> evicting() {
+        try {
+            Map<Database, DatabaseLimit> found = limits();
+            found.values().removeIf(each -> !each.evicts());
+            return found;
+        } catch (RequestFailedException unknown) {
+            // The transfer does not depend on the answer for the integrity of its keys.
+            return Map.of();
+        }
     }
 
     private static Stream<JsonNode> redisEndpoints(JsonNode map) {

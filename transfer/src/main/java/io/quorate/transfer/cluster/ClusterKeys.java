@@ -47,16 +47,13 @@ public final class ClusterKeys implements ClusterReads {
     /** Each key with elements takes at least one request. */
     private static final int CONCURRENT_UPLOADS = 16;
 
-    /** A put or a deletion. */
-    public interface Write {
-        Bytes key();
-
-        /** Is called when the write is sent, so that a TTL starts then. */
-        Command command();
-
-        /** Replace the value of a put. */
-        Optional<ElementSpool> elements();
-    }
+    /**
+     * A put or a deletion.
+     *
+     * @param command is called when the write is sent, so that a TTL starts then
+     * @param elements replace the value of a put
+     */
+    public record Write(Supplier<Command> command, Optional<ElementSpool> elements) {}
 
     private final QuorateClient client;
     private volatile @Nullable Numbering numbering;
@@ -102,11 +99,11 @@ public final class ClusterKeys implements ClusterReads {
     }
 
     /** Returns the client whose keys are stored keys. */
-    private QuorateClient stored() throws RequestFailedException {
+    public QuorateClient stored() throws RequestFailedException {
         return client.allDatabases(new StoredKeys(numbering()));
     }
 
-    /** Returns the client that lists and watches a scope.  */
+    /** Returns the client that lists and watches a scope. */
     public QuorateClient in(KeyPrefix scope) throws RequestFailedException {
         return scope.spansDatabases() ? stored() : client.database(numbering().number(scope.database()));
     }
@@ -212,11 +209,11 @@ public final class ClusterKeys implements ClusterReads {
     }
 
     /** Returns the result of each write. They are applied in any order, so their keys must be distinct. */
-    public List<BulkResult> write(List<? extends Write> writes) throws RequestFailedException {
+    public List<BulkResult> write(List<Write> writes) throws RequestFailedException {
         QuorateClient stored = stored();
         List<Command> small = writes.stream()
                 .filter(each -> each.elements().isEmpty())
-                .map(Write::command)
+                .map(each -> each.command().get())
                 .toList();
         Iterator<BulkResult> written = stored.bulkWrite(small).iterator();
         AtomicReference<@Nullable Refusal> failure = new AtomicReference<>();
@@ -235,7 +232,7 @@ public final class ClusterKeys implements ClusterReads {
         if (earlier != null) {
             return new BulkResult.NotApplied(earlier);
         }
-        Command.Put put = (Command.Put) write.command();
+        Command.Put put = (Command.Put) write.command().get();
         BulkResult result =
                 stored.putCollection(put.key(), write.elements().orElseThrow(), put.condition(), put.lifetime());
         if (result instanceof BulkResult.Unknown(String detail)) {

@@ -18,18 +18,21 @@ import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.ClusterReads;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
-import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The keys of a scope, in the order of their stored keys, from a snapshot of each partition (ADR 86). */
-public final class ClusterSource implements KeySource {
+/**
+ * The keys of a scope, in the order of their stored keys, from a snapshot of each partition (ADR 86). Its calls fail with
+ * {@link Problem#POSITION_GONE} once that has ended. Not thread-safe.
+ */
+final class ClusterSource implements AutoCloseable {
     private static final int PAGE_KEYS = 4_000;
 
     /** Each collection that a page does not include takes at least one request. */
@@ -38,64 +41,22 @@ public final class ClusterSource implements KeySource {
     /** A snapshot ends after a minute without a page, which a large collection or a slow reader could cause. */
     private static final long RENEWAL_MILLIS = 15_000;
 
-    /** Chooses the keys that are read. */
-    interface Filter {
-        /** @param listed may lack its elements */
-        boolean accepts(Item.Key listed);
-    }
-
-    /** Learns that the keys of a page have been written. */
-    interface Pages {
-        /**
-         * @param cursor that of the next page; empty after the last one
-         * @param isResumable false within an unsharded database, whose keys must all be from one snapshot
-         */
-        void onEnd(String cursor, boolean isResumable) throws IOException;
-    }
-
     private final ClusterReads reads;
     private final KeyPrefix scope;
-    private final Filter filter;
-    private final Pages pages;
-    private String cursor;
+    private final String snapshot;
+    private final Thread renewal;
     private Bytes lastKey = Bytes.EMPTY;
 
-    /** Reads all keys. */
-    public ClusterSource(ClusterReads reads) {
-        this(reads, KeyPrefix.ALL, "", _ -> true, (_, _) -> {});
-    }
-
-    /** @param cursor one that {@link Pages} has received, or empty to start at the first key */
-    ClusterSource(ClusterReads reads, KeyPrefix scope, String cursor, Filter filter, Pages pages) {
+    ClusterSource(ClusterReads reads, KeyPrefix scope) throws RequestFailedException {
         this.reads = reads;
         this.scope = scope;
-        this.cursor = cursor;
-        this.filter = filter;
-        this.pages = pages;
-    }
-
-    /** Fails with {@link Problem#POSITION_GONE} if the snapshot ends first. */
-    @Override
-    public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
-        String snapshot = reads.list(scope, ClusterReads.NEW_SNAPSHOT, PAGE_KEYS)
+        snapshot = reads.list(scope, ClusterReads.NEW_SNAPSHOT, PAGE_KEYS)
                 .cursor()
                 .orElseThrow(() -> RequestFailedException.of(ProblemBody.MALFORMED));
-        Thread renewal = Thread.startVirtualThread(() -> renew(snapshot));
-        try {
-            do {
-                ClusterReads.Page page = reads.list(scope, snapshot + cursor, PAGE_KEYS);
-                copy(page.records(), snapshot, target);
-                cursor = page.cursor()
-                        .map(text -> text.substring(text.indexOf('.') + 1))
-                        .orElse("");
-                pages.onEnd(cursor, Database.of(lastKey).isSharded());
-            } while (!cursor.isEmpty());
-        } finally {
-            renewal.interrupt();
-        }
+        renewal = Thread.startVirtualThread(this::renew);
     }
 
-    private void renew(String snapshot) {
+    private void renew() {
         while (Pause.millis(RENEWAL_MILLIS)) {
             try {
                 reads.list(scope, snapshot, 1);
@@ -105,17 +66,29 @@ public final class ClusterSource implements KeySource {
         }
     }
 
-    private void copy(List<KeyedRecord> records, String snapshot, KeyTarget target)
+    /** False within an unsharded database, whose keys must all be from one snapshot. */
+    boolean isResumable() {
+        return Database.of(lastKey).isSharded();
+    }
+
+    /**
+     * Writes the keys of one page that the filter accepts before their elements are read.
+     *
+     * @param cursor empty for the first page
+     * @return that of the next page; empty after the last one
+     */
+    String copyPage(String cursor, Predicate<Item.Key> filter, KeyTarget target)
             throws IOException, CommandFailedException {
+        ClusterReads.Page found = reads.list(scope, snapshot + cursor, PAGE_KEYS);
         Numbering numbering = reads.numbering();
-        List<WholeKey> page = records.stream()
+        List<WholeKey> page = found.records().stream()
                 .filter(each -> each.key().compareTo(lastKey) > 0 && Key.isKey(each.key()))
                 .map(ClusterSource::listed)
-                .filter(listed -> filter.accepts(item(listed, numbering)))
+                .filter(listed -> filter.test(item(listed, numbering)))
                 .toList();
         Iterator<AdminClient.Call<Optional<WholeKey>>> collections = page.stream()
                 .filter(ClusterSource::lacksElements)
-                .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, each -> read(each.key(), snapshot)))
+                .gather(Gatherers.mapConcurrent(CONCURRENT_COLLECTIONS, each -> read(each.key())))
                 .iterator();
         for (WholeKey listed : page) {
             Optional<WholeKey> whole =
@@ -125,6 +98,7 @@ public final class ClusterSource implements KeySource {
             }
             lastKey = listed.key();
         }
+        return found.cursor().map(text -> text.substring(text.indexOf('.') + 1)).orElse("");
     }
 
     private static Item.Key item(WholeKey stored, Numbering numbering) {
@@ -149,7 +123,7 @@ public final class ClusterSource implements KeySource {
     }
 
     /** Runs on a thread of its own, so it returns what it would throw. */
-    private AdminClient.Call<Optional<WholeKey>> read(Bytes key, String snapshot) {
+    private AdminClient.Call<Optional<WholeKey>> read(Bytes key) {
         try {
             Optional<WholeKey> whole = reads.collection(key, Optional.of(snapshot));
             return () -> whole;
@@ -158,5 +132,10 @@ public final class ClusterSource implements KeySource {
                 throw failure;
             };
         }
+    }
+
+    @Override
+    public void close() {
+        renewal.interrupt();
     }
 }

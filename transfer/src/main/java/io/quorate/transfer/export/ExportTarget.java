@@ -7,14 +7,19 @@ import io.quorate.transfer.key.KeyTarget;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** The destination of an export. Not thread-safe. */
+/** The destination of an export. By default it is a stream, which cannot discard anything. Not thread-safe. */
 public interface ExportTarget extends KeyTarget, Closeable {
     /**
      * Opens the target, or discards what it has received since, and returns the progress to start from.
      *
      * @param resume whether to resume an interrupted export, if there is one
      */
-    ExportProgress open(KeyPrefix scope, boolean resume) throws IOException, CommandFailedException;
+    default ExportProgress open(KeyPrefix scope, boolean resume) throws IOException, CommandFailedException {
+        if (resume) {
+            throw CommandFailedException.usage("An export to standard output cannot be resumed. Specify a file.");
+        }
+        return ExportProgress.start(scope, "");
+    }
 
     /** Whether a key is to be written. It is asked before the elements are read. */
     default boolean accepts(Item.Key listed) {
@@ -22,10 +27,15 @@ public interface ExportTarget extends KeyTarget, Closeable {
     }
 
     /** Syncs the data written so far, and returns its length. */
-    long sync() throws IOException;
+    default long sync() throws IOException {
+        return 0;
+    }
 
     default void saveProgress(ExportProgress progress) throws IOException {}
 
     /** Gives the synced data its final name. */
     default void finish() throws IOException, CommandFailedException {}
+
+    @Override
+    default void close() throws IOException {}
 }

@@ -10,7 +10,6 @@ import io.quorate.transfer.cluster.StoredLibraries;
 import io.quorate.transfer.format.ProgressFile;
 import io.quorate.transfer.index.StoredIndexes;
 import io.quorate.transfer.key.Item;
-import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.Warnings;
 import java.io.IOException;
 import java.util.function.LongConsumer;
@@ -53,10 +52,14 @@ public final class Exporter {
 
     /** @param cluster the ID of the cluster; empty if unknown */
     public void run(String cluster, boolean resume) throws IOException, CommandFailedException {
+        run(cluster, resume, MAX_RESTARTS);
+    }
+
+    public void run(String cluster, boolean resume, int maxRestarts) throws IOException, CommandFailedException {
         ExportProgress start = target.open(scope, resume);
         boolean isResumed = !start.cursor().isEmpty();
         for (int restarts = 0; !copy(start, cluster); restarts++) {
-            if (restarts == MAX_RESTARTS || (keys > 0 && !(target instanceof PartialExport))) {
+            if (restarts == maxRestarts || (keys > 0 && !(target instanceof PartialExport))) {
                 throw RequestFailedException.notApplied(
                         Problem.POSITION_GONE,
                         "A partition has lost its snapshot, because its leader has changed, and the remaining keys would"
@@ -81,18 +84,19 @@ public final class Exporter {
         ProgressFile.requireCluster(start.cluster(), cluster);
         keys = start.keys();
         progress.accept(keys);
-        KeySource source = new ClusterSource(reads, scope, start.cursor(), target::accepts, (cursor, isResumable) -> {
-            long bytes = target.sync();
-            if (isResumable && !cursor.isEmpty()) {
-                target.saveProgress(start.afterPage(cursor, keys, bytes, cluster));
-            }
-            progress.accept(keys);
-        });
-        try {
-            source.copyTo(key -> {
-                target.write(key);
-                keys++;
-            });
+        try (ClusterSource source = new ClusterSource(reads, scope)) {
+            String cursor = start.cursor();
+            do {
+                cursor = source.copyPage(cursor, target::accepts, key -> {
+                    target.write(key);
+                    keys++;
+                });
+                long bytes = target.sync();
+                if (source.isResumable() && !cursor.isEmpty()) {
+                    target.saveProgress(start.afterPage(cursor, keys, bytes, cluster));
+                }
+                progress.accept(keys);
+            } while (!cursor.isEmpty());
             return true;
         } catch (RequestFailedException failure) {
             if (!failure.is(Problem.POSITION_GONE)) {

@@ -83,7 +83,7 @@ public final class RdbTarget extends PartialExport {
     }
 
     private void write(int database, IndexCatalog indexes) throws IOException {
-        for (int target : mapping.target(database).stream().toArray()) {
+        for (int target : mapping.target(database).stream().toList()) {
             writer().write(new Item.Indexes(target, indexes, List.of()));
             warnings.note("Warning: only Quorate loads the search indexes " + StoredIndexes.names(indexes)
                     + " from this file."

@@ -7,19 +7,17 @@ import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
-import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
-import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
-import io.quorate.core.key.Numbering;
+import io.quorate.http.kv.BatchOperation;
+import io.quorate.http.kv.ValueMembers;
+import io.quorate.http.message.ProblemException;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,12 +43,6 @@ final class RecordParser {
     private static final Set<String> COLLECTION_MEMBERS =
             Set.of("db", "key", "keyBase64", "type", "revision", "expiresMillis", "part", "more", "elements");
 
-    private static final class InvalidRecordException extends Exception {
-        InvalidRecordException(String reason) {
-            super(reason);
-        }
-    }
-
     /** @param head what all parts have in common */
     private record OpenCollection(String location, Item.Key head, ElementSpool elements) {}
 
@@ -74,15 +66,20 @@ final class RecordParser {
             if (object.has("elements")) {
                 readPart(location, given(object, COLLECTION_MEMBERS));
             } else if (object.has(RecordLine.FUNCTIONS)) {
-                write(location, Item.Libraries.of(bytes(object, "functions")));
+                write(location, Item.Libraries.of(ValueMembers.bytes(object, "functions", RecordLine.FUNCTIONS)));
             } else if (object.has(RecordLine.INDEXES)) {
                 require(object.hasNonNull("db"), RecordLine.INDEXES + " requires db");
-                write(location, Item.Indexes.of(database(object), bytes(object, "indexes")));
+                write(
+                        location,
+                        Item.Indexes.of(
+                                BatchOperation.database(object).orElse(Item.UNNUMBERED),
+                                ValueMembers.bytes(object, "indexes", RecordLine.INDEXES)));
             } else {
                 write(location, record(given(object, MEMBERS), Optional.empty()));
             }
-        } catch (InvalidRecordException invalid) {
-            write(location, Item.malformed(String.valueOf(invalid.getMessage())));
+        } catch (ProblemException invalid) {
+            String reason = invalid.detail().replaceFirst("\\.$", "");
+            write(location, Item.malformed(Character.toLowerCase(reason.charAt(0)) + reason.substring(1)));
         }
     }
 
@@ -106,14 +103,13 @@ final class RecordParser {
         }
     }
 
-    private void readPart(String location, JsonNode object)
-            throws InvalidRecordException, IOException, CommandFailedException {
+    private void readPart(String location, JsonNode object) throws IOException, CommandFailedException {
         String type = object.path("type").stringValue("");
         List<Element> elements = ElementJson.read(
                         JsonMapper.shared().treeToValue(object.path("elements"), Object.class))
                 .filter(all -> ElementSpool.areOfType(all, type))
                 .orElseThrow(
-                        () -> new InvalidRecordException(
+                        () -> ProblemException.badRequest(
                                 "type must be hash, list, set, zset or stream, and elements must be one or more of its elements"));
         JsonNode part = object.path("part");
         JsonNode more = object.path("more");
@@ -143,7 +139,7 @@ final class RecordParser {
         }
     }
 
-    private JsonNode given(JsonNode object, Set<String> members) throws InvalidRecordException {
+    private JsonNode given(JsonNode object, Set<String> members) {
         require(object.isObject(), "not a JSON object" + EXAMPLE);
         for (String name : object.propertyNames()) {
             if (!members.contains(name)) {
@@ -155,92 +151,38 @@ final class RecordParser {
         return ((ObjectNode) object).removeNulls();
     }
 
-    private static Item.Key record(JsonNode object, Optional<Value> summary) throws InvalidRecordException {
-        Bytes key = bytes(object, "key");
-        require(!object.has("key") || object.path("key").isString(), "key must be a string");
+    private static Item.Key record(JsonNode object, Optional<Value> summary) {
+        Bytes key = ValueMembers.key(object);
         require(key.length() <= Limits.MAX_KEY_BYTES, "a key must have at most " + Limits.MAX_KEY_BYTES + " bytes");
-        Value value = summary.isPresent() ? summary.get() : value(object);
+        Value value = summary.orElseGet(() -> ValueMembers.value(object));
         Record record = Record.of(value, revision(object), 0, expiresMillis(object));
-        return new Item.Key(database(object), new WholeKey(key, record, Optional.empty()));
+        return new Item.Key(
+                BatchOperation.database(object).orElse(Item.UNNUMBERED), new WholeKey(key, record, Optional.empty()));
     }
 
-    private static int database(JsonNode object) throws InvalidRecordException {
-        JsonNode number = object.path("db");
-        require(
-                number.isMissingNode()
-                        || (number.isIntegralNumber()
-                                && number.canConvertToInt()
-                                && Numbering.isValid(number.intValue())),
-                "db must be an integer from 0 to " + (Database.COUNT - 1));
-        return number.intValue(Item.UNNUMBERED);
-    }
-
-    /**
-     * Reads text from the member {@code <name>}, or binary data from {@code <name>Base64}. A value that is not a string is
-     * stored as its JSON text, as in a {@code PUT}.
-     */
-    private static Bytes bytes(JsonNode object, String name) throws InvalidRecordException {
-        JsonNode text = object.path(name);
-        JsonNode base64 = object.path(name + "Base64");
-        if (text.isMissingNode() == base64.isMissingNode()) {
-            throw new InvalidRecordException("exactly one of " + name + " and " + name + "Base64 is required");
-        }
-        if (text.isMissingNode()) {
-            return decoded(base64).orElseThrow(() -> new InvalidRecordException(name + "Base64 is not valid Base64"));
-        }
-        String content = text.isString() ? text.stringValue() : text.toString();
-        if (!StandardCharsets.UTF_8.newEncoder().canEncode(content)) {
-            throw new InvalidRecordException(name + " has an unpaired surrogate, which UTF-8 cannot encode");
-        }
-        return Bytes.utf8(content);
-    }
-
-    private static Optional<Bytes> decoded(JsonNode base64) {
-        try {
-            return base64.isString()
-                    ? Optional.of(Bytes.wrap(Base64.getDecoder().decode(base64.stringValue())))
-                    : Optional.empty();
-        } catch (IllegalArgumentException malformed) {
-            return Optional.empty();
-        }
-    }
-
-    private static Value value(JsonNode object) throws InvalidRecordException {
-        Bytes bytes = bytes(object, "value");
-        JsonNode type = object.path("contentType");
-        if (type.isMissingNode()) {
-            return object.has("value") ? new Value(bytes, "", ValueForm.JSON) : Value.raw(bytes, Value.OCTET_STREAM);
-        }
-        require(
-                type.isString() && Value.isStorableType(type.stringValue()),
-                "contentType must be a string of at most " + Limits.MAX_CONTENT_TYPE_BYTES
-                        + " printable ASCII characters");
-        return Value.raw(bytes, type.stringValue());
-    }
-
-    private static Revision revision(JsonNode object) throws InvalidRecordException {
+    private static Revision revision(JsonNode object) {
         JsonNode revision = object.path("revision");
         return revision.isMissingNode()
                 ? Revision.NONE
                 : Revision.parse(revision.asString(""))
-                        .orElseThrow(() -> new InvalidRecordException("revision must be a string such as 7-41"));
+                        .orElseThrow(() -> ProblemException.badRequest("revision must be a string such as 7-41"));
     }
 
-    private static long expiresMillis(JsonNode object) throws InvalidRecordException {
+    private static long expiresMillis(JsonNode object) {
         JsonNode expires = object.path("expiresMillis");
         if (expires.isMissingNode()) {
             return Record.NEVER;
         }
         if (!expires.canConvertToExactIntegral() || !expires.canConvertToLong() || expires.longValue() < 0) {
-            throw new InvalidRecordException(
+            throw ProblemException.badRequest(
                     "expiresMillis must be an integer (milliseconds since 1970), not " + expires);
         }
         return expires.longValue();
     }
 
-    private static void require(boolean isValid, String reason) throws InvalidRecordException {
+    private static void require(boolean isValid, String reason) {
         if (!isValid) {
-            throw new InvalidRecordException(reason);
+            throw ProblemException.badRequest(reason);
         }
     }
 }

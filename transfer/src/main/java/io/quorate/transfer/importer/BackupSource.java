@@ -3,7 +3,6 @@ package io.quorate.transfer.importer;
 import io.quorate.api.KeyedRecord;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.key.Database;
-import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.transfer.Elements;
 import io.quorate.storage.backup.Replay;
@@ -29,9 +28,7 @@ public record BackupSource(Replay replay, ToIntFunction<Database> numbers, Warni
     public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
         for (Iterator<KeyedRecord> records = replay.records(); records.hasNext(); ) {
             KeyedRecord each = records.next();
-            target.write(
-                    "key " + Key.text(each.key()) + " in database " + numbers.applyAsInt(Database.of(each.key())),
-                    StoredItems.read(read(replay, each), numbers).orElseThrow());
+            target.write(StoredItems.read(read(replay, each), numbers).orElseThrow());
         }
         for (Item indexes : StoredIndexes.of(replay.indexes(), replay.scope().name(), numbers, warnings::lose)) {
             target.write(indexes);

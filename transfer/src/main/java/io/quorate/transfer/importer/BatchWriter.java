@@ -10,49 +10,18 @@ import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.ClusterKeys;
 import io.quorate.transfer.cluster.PayloadPipeline;
-import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** Writes the batches of an import to a cluster, each key in the first of two ways that gives it a result. Not thread-safe. */
 final class BatchWriter implements AutoCloseable {
-    /** A key under its stored name. */
-    record Entry(String location, WholeKey whole) {}
-
-    /**
-     * A TTL does not depend on the cluster's clock, but has a maximum, which an expiry time does not have. The keys of an RDB file
-     * keep their exact times, as in Redis.
-     */
-    private record Put(WholeKey whole, BatchWriter writer) implements ClusterKeys.Write {
-        @Override
-        public Bytes key() {
-            return whole.key();
-        }
-
-        @Override
-        public Command command() {
-            long expiresMillis = whole.record().expiresMillis();
-            long ttlMillis = Math.max(1, expiresMillis - writer.clockMillis.getAsLong());
-            Lifetime lifetime = writer.isRdbFile || ttlMillis > Lifetime.MAX_MILLIS
-                    ? ClusterKeys.until(expiresMillis)
-                    : new Lifetime.For(ttlMillis);
-            Condition condition = writer.options.onlyAbsent() ? new Condition.Absent() : Condition.ALWAYS;
-            return new Command.Put(key(), whole.record().value(), condition, lifetime);
-        }
-
-        @Override
-        public Optional<ElementSpool> elements() {
-            return whole.elements();
-        }
-    }
 
     /** Known once the input is open. */
     boolean isRdbFile;
@@ -70,25 +39,22 @@ final class BatchWriter implements AutoCloseable {
         this.pipeline = new PayloadPipeline(cluster::redis, warnings::note);
     }
 
-    /** Returns the result of each key.  */
-    Map<Bytes, BulkResult> write(Collection<Entry> batch) throws RequestFailedException {
-        Map<Bytes, BulkResult> results = new HashMap<>();
-        List<WholeKey> rest = new ArrayList<>();
-        for (Entry each : batch) {
-            if (options.dryRun()) {
-                results.put(each.whole().key(), new BulkResult.Applied(Revision.NONE));
-            } else {
-                rest.add(each.whole());
-            }
+    /** Returns the result of each key. */
+    Map<Bytes, BulkResult> write(List<WholeKey> batch) throws RequestFailedException {
+        if (options.dryRun()) {
+            return batch.stream().collect(Collectors.toMap(WholeKey::key, _ -> new BulkResult.Applied(Revision.NONE)));
         }
+        Map<Bytes, BulkResult> results = new HashMap<>();
+        List<WholeKey> rest = new ArrayList<>(batch);
         if (isRdbFile) {
             results.putAll(pipeline.restore(
                     rest.stream().filter(each -> each.elements().isPresent()).toList(), !options.onlyAbsent()));
             rest.removeIf(each ->
                     results.containsKey(each.key()) && !(results.get(each.key()) instanceof BulkResult.Unknown));
         }
-        Iterator<BulkResult> written = keys.write(
-                        rest.stream().map(each -> new Put(each, this)).toList())
+        Iterator<BulkResult> written = keys.write(rest.stream()
+                        .map(each -> new ClusterKeys.Write(() -> put(each), each.elements()))
+                        .toList())
                 .iterator();
         // After a RESTORE without a result, a key that exists may be the import's own.
         rest.forEach(each -> results.merge(
@@ -97,6 +63,20 @@ final class BatchWriter implements AutoCloseable {
                 (_, result) ->
                         result instanceof BulkResult.ConditionFailed ? new BulkResult.ConditionFailed(true) : result));
         return results;
+    }
+
+    /**
+     * A TTL does not depend on the cluster's clock, but has a maximum, which an expiry time does not have. The keys of an RDB file
+     * keep their exact times, as in Redis.
+     */
+    private Command put(WholeKey whole) {
+        long expiresMillis = whole.record().expiresMillis();
+        long ttlMillis = Math.max(1, expiresMillis - clockMillis.getAsLong());
+        Lifetime lifetime = isRdbFile || ttlMillis > Lifetime.MAX_MILLIS
+                ? ClusterKeys.until(expiresMillis)
+                : new Lifetime.For(ttlMillis);
+        Condition condition = options.onlyAbsent() ? new Condition.Absent() : Condition.ALWAYS;
+        return new Command.Put(whole.key(), whole.record().value(), condition, lifetime);
     }
 
     @Override

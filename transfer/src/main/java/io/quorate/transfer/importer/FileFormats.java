@@ -1,11 +1,7 @@
 package io.quorate.transfer.importer;
 
-import io.quorate.core.key.Numbering;
 import io.quorate.platform.text.TextDecoding;
-import io.quorate.transfer.admin.AdminClient;
-import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.format.TextFormats;
-import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.rdb.AppendOnlyFiles;
@@ -23,10 +19,9 @@ import java.util.regex.Pattern;
 /**
  * Detects the format of an import file from its first bytes.
  *
- * @param isConverted see {@link DatabaseMapping#converted}; it applies to an RDB file
  * @param laterWrites applies if an RDB file belongs to an append-only file
  */
-public record FileFormats(TextFormats text, DatabaseMapping databases, boolean isConverted, LaterWrites laterWrites) {
+public record FileFormats(TextFormats text, LaterWrites laterWrites) {
     private static final int HEAD_BYTES = 16_384;
 
     /** The magic bytes of unsupported formats, with advice for each. */
@@ -37,22 +32,19 @@ public record FileFormats(TextFormats text, DatabaseMapping databases, boolean i
             "(#TS:\\d+\\r\\n)*\\*\\d+\\r\\n\\$\\d+\\r\\n", AppendOnlyFiles.ONLY_COMMANDS,
             "\\xFF\\xFE\\x00\\x00|\\x00\\x00\\xFE\\xFF", "it is UTF-32; save it as UTF-8");
 
-    KeySource open(Path file, AdminClient.Call<Numbering> destination, Warnings warnings)
-            throws IOException, RequestFailedException {
+    KeySource open(Path file, Warnings warnings) throws IOException {
         AppendOnlyFiles.Snapshot base = AppendOnlyFiles.resolve(file, laterWrites);
         InputStream in = Files.newInputStream(base.file());
         try {
-            return open(in, base.file().toString(), base.laterWrites(), destination, warnings);
-        } catch (IOException | RequestFailedException unreadable) {
+            return open(in, base.file().toString(), base.laterWrites(), warnings);
+        } catch (IOException unreadable) {
             in.close();
             throw unreadable;
         }
     }
 
     /** Opens a stream, which may be compressed with gzip. The name is its path, or empty. */
-    KeySource open(
-            InputStream in, String name, LaterWrites known, AdminClient.Call<Numbering> destination, Warnings warnings)
-            throws IOException, RequestFailedException {
+    KeySource open(InputStream in, String name, LaterWrites known, Warnings warnings) throws IOException {
         BufferedInputStream all = new BufferedInputStream(TextDecoding.decompressed(in));
         all.mark(HEAD_BYTES);
         byte[] first = all.readNBytes(HEAD_BYTES);
@@ -64,7 +56,7 @@ public record FileFormats(TextFormats text, DatabaseMapping databases, boolean i
             }
         }
         if (!RdbReader.SIGNATURE.matcher(bytes).lookingAt()) {
-            return new MappedSource(text.open(all, first, name, warnings), databases, destination.run(), warnings);
+            return text.open(all, first, name, warnings);
         }
         // The only checksum is at the end, and no damaged value should be written before it is reached.
         if (Files.isRegularFile(Path.of(name))) {
@@ -73,11 +65,6 @@ public record FileFormats(TextFormats text, DatabaseMapping databases, boolean i
             }
         }
         AppendOnlyFiles.staleness(Path.of(name)).ifPresent(warnings::lose);
-        Numbering numbering = destination.run();
-        return new MappedSource(
-                new RdbReader(all, known),
-                isConverted ? databases.converted(numbering) : databases,
-                numbering,
-                warnings);
+        return new RdbReader(all, known);
     }
 }

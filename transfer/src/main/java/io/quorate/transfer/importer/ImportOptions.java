@@ -1,5 +1,7 @@
 package io.quorate.transfer.importer;
 
+import io.quorate.transfer.key.DatabaseMapping;
+
 /**
  * The options of an import.
  *
@@ -16,4 +18,5 @@ public record ImportOptions(
         boolean dryRun,
         boolean resume,
         boolean skipMalformed,
-        boolean mayEvict) {}
+        boolean mayEvict,
+        DatabaseMapping databases) {}

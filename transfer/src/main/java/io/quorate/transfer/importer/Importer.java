@@ -18,11 +18,13 @@ import io.quorate.resp.function.FunctionDump;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
+import io.quorate.transfer.rdb.RdbReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,6 +90,9 @@ public final class Importer implements KeyTarget {
         }
     }
 
+    /** A key under its stored name. */
+    private record Entry(String location, WholeKey whole) {}
+
     /** Ends the source's {@link KeySource#copyTo}. */
     private static final class StoppedException extends IOException {
         final int exitCode;
@@ -109,11 +114,11 @@ public final class Importer implements KeyTarget {
     private final RoomCheck room;
     private final ImportedDefinitions definitions;
     private final Bytes keyPrefix;
-    private final SequencedMap<Bytes, BatchWriter.Entry> batch = new LinkedHashMap<>();
+    private final SequencedMap<Bytes, Entry> batch = new LinkedHashMap<>();
     private final List<Item.Key> sample = new ArrayList<>();
     private final Set<Integer> databases = new TreeSet<>();
     private final Cluster cluster;
-    private Numbering numbering = Numbering.DEFAULT;
+    private MappedItems items = new MappedItems(DatabaseMapping.ALL, Numbering.DEFAULT);
     private long batchBytes;
     private int batchRecords;
     private ImportCounts batchSkipped = ImportCounts.NONE;
@@ -157,7 +162,7 @@ public final class Importer implements KeyTarget {
     public Result run() throws IOException, CommandFailedException {
         String step = "the start";
         try (writer) {
-            copy(input.opener().open(this::readNumbering, warnings));
+            copy(input.opener().open(warnings));
             step = "the function libraries";
             int libraries = definitions.write();
             journal.delete();
@@ -176,11 +181,18 @@ public final class Importer implements KeyTarget {
     }
 
     /** A dry run also works without a cluster. */
-    private Numbering readNumbering() throws RequestFailedException {
-        numbering = options.dryRun()
-                ? cluster.identity().numbering()
-                : cluster.keys().numbering();
-        return numbering;
+    private Numbering numbering() throws RequestFailedException {
+        try {
+            return options.dryRun()
+                    ? cluster.controllers().numbering()
+                    : cluster.keys().numbering();
+        } catch (RequestFailedException unknown) {
+            if (!options.dryRun()) {
+                throw unknown;
+            }
+            warnings.note("No controller has responded, so this dry run assumes that the sharded database is 0.");
+            return Numbering.DEFAULT;
+        }
     }
 
     private Result stopped(StoppedException cause) {
@@ -188,7 +200,9 @@ public final class Importer implements KeyTarget {
     }
 
     private void copy(KeySource source) throws IOException, CommandFailedException {
-        writer.isRdbFile = MappedSource.isRdbFile(source);
+        writer.isRdbFile = source instanceof RdbReader;
+        boolean isConverted = writer.isRdbFile && !keyPrefix.isEmpty();
+        items = new MappedItems(isConverted ? options.databases().converted() : options.databases(), numbering());
         try {
             source.copyTo(this);
             journal.requireResumed();
@@ -201,18 +215,29 @@ public final class Importer implements KeyTarget {
             // As after a syntax error, the records that have been written are reported.
             write("record " + (journal.number() + 1), Item.fatal(FileFailure.reason(failure)));
         } finally {
+            items.report(writer.isRdbFile || source instanceof RedisScan, warnings);
             batch.values().forEach(each -> each.whole().close());
         }
     }
 
     @Override
     public void write(Item item) throws IOException, CommandFailedException {
-        write("the input", item);
+        write(
+                switch (item) {
+                    case Item.Key(int database, WholeKey whole) ->
+                        "key " + Key.printable(whole.key()) + " in database " + database;
+                    case Item.Rejected rejected ->
+                        (rejected.key().isEmpty() ? "" : "key " + Key.printable(rejected.key()) + " in ") + "database "
+                                + rejected.database();
+                    case Item.Indexes _, Item.Libraries _ -> "a function library or search index";
+                },
+                item);
     }
 
     @Override
     public void write(String location, Item item) throws IOException, CommandFailedException {
-        switch (item) {
+        switch (items.move(item).orElse(null)) {
+            case null -> item.discard();
             case Item.Indexes indexes -> definitions.add(indexes);
             case Item.Libraries(List<Bytes> sources) -> {
                 // Keys that get a prefix are a copy beside the originals, whose functions must stay as they are.
@@ -236,12 +261,12 @@ public final class Importer implements KeyTarget {
     }
 
     private void add(String location, Item.Key key) throws IOException, CommandFailedException {
-        Database database = numbering.database(key.database());
+        Database database = items.destination.database(key.database());
         Bytes given = key.whole().key();
         Bytes name = keyPrefix.isEmpty() ? given : BytePacker.join(List.of(keyPrefix, given));
         Bytes stored = database.stored(name);
         Optional<String> obstacle =
-                numbering.misspelling(database, name, "--db %d").or(() -> obstacle(key.whole(), stored));
+                items.destination.misspelling(database, name, "--db %d").or(() -> obstacle(key.whole(), stored));
         if (obstacle.isPresent()) {
             key.discard();
             write(location, Item.unsupported(obstacle.get()));
@@ -250,7 +275,7 @@ public final class Importer implements KeyTarget {
         WholeKey whole = key.whole().split();
         if (admit(Optional.of(whole.named(database.stored(given))), stored)
                 && isValid(location, name, whole.record())) {
-            batch.put(stored, new BatchWriter.Entry(location, whole.named(stored)));
+            batch.put(stored, new Entry(location, whole.named(stored)));
             batchBytes += stored.length() + whole.bytes();
             if (sample.size() < SAMPLE_KEYS) {
                 sample.add(new Item.Key(key.database(), whole.named(name)));
@@ -329,11 +354,10 @@ public final class Importer implements KeyTarget {
     }
 
     private void flush() throws StoppedException {
-        List<WholeKey> keys =
-                batch.values().stream().map(BatchWriter.Entry::whole).toList();
+        List<WholeKey> keys = batch.values().stream().map(Entry::whole).toList();
         try {
             if (room.admits(keys)) {
-                commit(writer.write(batch.values()));
+                commit(writer.write(keys));
             }
         } catch (RequestFailedException failure) {
             throw new StoppedException(failure.exitCode(), "the next batch", failure.getMessage());
@@ -349,12 +373,12 @@ public final class Importer implements KeyTarget {
     private void commit(Map<Bytes, BulkResult> results) throws StoppedException {
         counts = results.values().stream().map(ImportCounts::of).reduce(counts.plus(batchSkipped), ImportCounts::plus);
         StoppedException first = null;
-        for (BatchWriter.Entry each : batch.values()) {
+        for (Entry each : batch.values()) {
             try {
                 Bytes key = each.whole().key();
                 if (ClusterKeys.revision(Objects.requireNonNull(results.get(key)))
                         .isPresent()) {
-                    databases.add(numbering.number(Database.of(key)));
+                    databases.add(items.destination.number(Database.of(key)));
                 }
             } catch (RequestFailedException failure) {
                 if (failure.isInvalidRequest()) {

@@ -1,6 +1,5 @@
 package io.quorate.transfer.importer;
 
-import static io.quorate.transfer.redis.Resp.bytes;
 import static io.quorate.transfer.redis.Resp.error;
 import static io.quorate.transfer.redis.Resp.list;
 import static io.quorate.transfer.redis.Resp.text;
@@ -47,7 +46,6 @@ final class RedisScan implements KeySource {
     private final DatabaseMapping mapping;
     private final Warnings warnings;
     private final SortedSet<Integer> unread;
-    private int selected;
 
     RedisScan(RedisSockets server, boolean asJson, DatabaseMapping mapping, Warnings warnings) throws IOException {
         this.warnings = warnings;
@@ -110,16 +108,12 @@ final class RedisScan implements KeySource {
                 isAllowed = refused.contains("out of range");
                 break;
             }
-            selected = database;
             List<Reply> first = list(redis.call("SCAN", "0", "COUNT", 1));
             if (!text(first.getFirst()).equals("0") || !list(first.getLast()).isEmpty()) {
                 unread.add(database);
             }
         }
-        if (selected != 0) {
-            redis.call("SELECT", 0);
-            selected = 0;
-        }
+        redis.attempt("SELECT", 0);
         return isAllowed;
     }
 
@@ -131,8 +125,8 @@ final class RedisScan implements KeySource {
                 if (mapping.target(database).isEmpty()) {
                     target.write(Item.unsupported(database, Bytes.EMPTY, "it is omitted"));
                 } else if (select(database, target)) {
-                    copyIndexes(target);
-                    copyKeys(target);
+                    copyIndexes(database, target);
+                    redis.scan(database, keys -> copy(database, keys, target));
                 }
             }
         } catch (CommandFailedException | UnavailableException e) {
@@ -144,22 +138,23 @@ final class RedisScan implements KeySource {
 
     /** Returns false after reporting a denial. */
     private boolean select(int database, KeyTarget target) throws IOException, CommandFailedException {
-        if (database == selected) {
+        try {
+            redis.select(database);
+            values.select(database);
             return true;
+        } catch (CommandFailedException denied) {
+            if (mapping.includesOthers()) {
+                warnings.lose("Warning: database " + database + " was not imported, because the server denied SELECT.");
+            } else {
+                target.write(
+                        Item.unsupported(database, Bytes.EMPTY, "the server rejected SELECT: " + denied.getMessage()));
+            }
+            return false;
         }
-        if (!(redis.attempt("SELECT", database) instanceof Reply.ErrorReply(String denied))) {
-            values.call("SELECT", database);
-            selected = database;
-        } else if (mapping.includesOthers()) {
-            warnings.lose("Warning: database " + database + " was not imported, because the server denied SELECT.");
-        } else {
-            target.write(Item.unsupported(database, Bytes.EMPTY, "the server rejected SELECT: " + denied));
-        }
-        return database == selected;
     }
 
-    private void copyIndexes(KeyTarget target) throws IOException, CommandFailedException {
-        if (!ServerIndexes.canExist(redis, selected)) {
+    private void copyIndexes(int database, KeyTarget target) throws IOException, CommandFailedException {
+        if (!ServerIndexes.canExist(redis, database)) {
             return;
         }
         IndexCatalog catalog = ServerIndexes.read(redis, warnings::lose);
@@ -169,29 +164,25 @@ final class RedisScan implements KeySource {
                             + StoredIndexes.names(catalog)
                             + " are copied without any. An RDB file or a migration has the complete definitions.");
         }
-        target.write(new Item.Indexes(selected, catalog, List.of()));
+        target.write(new Item.Indexes(database, catalog, List.of()));
     }
 
-    private void copyKeys(KeyTarget target) throws IOException, CommandFailedException {
-        String cursor = "0";
-        do {
-            List<Reply> found = list(redis.call("SCAN", cursor, "COUNT", RespClient.PIPELINE_KEYS));
-            cursor = text(found.getFirst());
-            long fetchedMillis = System.currentTimeMillis();
-            for (Reply key : list(found.getLast())) {
-                values.send("PTTL", key);
-                values.send("GET", key);
+    private void copy(int database, List<Bytes> keys, KeyTarget target) throws IOException, CommandFailedException {
+        long fetchedMillis = System.currentTimeMillis();
+        for (Bytes key : keys) {
+            values.send("PTTL", key);
+            values.send("GET", key);
+        }
+        for (Bytes key : keys) {
+            Optional<Item> item = read(database, key, fetchedMillis);
+            if (item.isPresent()) {
+                target.write(item.get());
             }
-            for (Reply key : list(found.getLast())) {
-                Optional<Item> item = read(bytes(key), fetchedMillis);
-                if (item.isPresent()) {
-                    target.write(item.get());
-                }
-            }
-        } while (!cursor.equals("0"));
+        }
     }
 
-    private Optional<Item> read(Bytes key, long fetchedMillis) throws IOException, CommandFailedException {
+    private Optional<Item> read(int database, Bytes key, long fetchedMillis)
+            throws IOException, CommandFailedException {
         long ttlMillis = Resp.number(values.reply());
         // If this clock is ahead of the server's, the latest expiry time of Redis would overflow.
         long expiresMillis = ttlMillis == RedisCollections.NO_TTL
@@ -199,10 +190,10 @@ final class RedisScan implements KeySource {
                 : fetchedMillis + Math.min(ttlMillis, Record.NEVER - 1 - fetchedMillis);
         Reply value = values.replyOrError();
         if (error(value).startsWith("WRONGTYPE")) {
-            return collections.read(selected, WholeKey.of(key, Bytes.EMPTY, expiresMillis));
+            return collections.read(database, WholeKey.of(key, Bytes.EMPTY, expiresMillis));
         }
         return values.checked(value) instanceof Reply.Bulk(Bytes string)
-                ? Optional.of(new Item.Key(selected, WholeKey.of(key, string, expiresMillis)))
+                ? Optional.of(new Item.Key(database, WholeKey.of(key, string, expiresMillis)))
                 : Optional.empty();
     }
 

@@ -1,10 +1,9 @@
 package io.quorate.transfer.importer;
 
 import io.quorate.api.Bytes;
-import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.platform.threads.Pause;
-import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.WholeKey;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,23 +27,34 @@ final class RoomCheck {
     /** The keys of a batch that are looked up. */
     private static final int MAX_SAMPLES = 64;
 
-    private final Supplier<Map<Database, EvictingDatabase>> cluster;
+    private final Supplier<Map<Database, DatabaseLimit>> cluster;
     private final Predicate<Bytes> exists;
 
-    /** What has been written since {@link #databases} were counted. */
-    private final Map<Database, Long> addedBytes = new TreeMap<>();
+    /** As they were last counted. That waits for the first key of a database that can have a limit. */
+    private @Nullable Map<Database, DatabaseLimit> counted;
 
-    private @Nullable Map<Database, EvictingDatabase> databases;
+    /** Those that have been written since, with their estimated sizes. */
+    private final Map<Database, DatabaseLimit> grown = new TreeMap<>();
+
     private boolean isExceeded;
 
-    RoomCheck(Supplier<Map<Database, EvictingDatabase>> cluster, Predicate<Bytes> exists) {
+    RoomCheck(Supplier<Map<Database, DatabaseLimit>> cluster, Predicate<Bytes> exists) {
         this.cluster = cluster;
         this.exists = exists;
     }
 
     /** Takes the keys of a batch before they are written; returns false if they must not be. After that, it only measures. */
     boolean admits(List<WholeKey> keys) {
-        isExceeded = !fits(keys);
+        boolean hasWritten = !grown.isEmpty();
+        grow(keys, RoomCheck::bytes);
+        if (!isExceeded && overfull().isPresent()) {
+            // The estimate has also counted the keys that were replaced.
+            if (!hasWritten || countAgain()) {
+                grown.clear();
+                grow(keys, this::newBytes);
+            }
+            isExceeded = overfull().isPresent();
+        }
         return !isExceeded;
     }
 
@@ -51,60 +62,35 @@ final class RoomCheck {
         return isExceeded;
     }
 
-    private boolean fits(List<WholeKey> keys) {
-        Map<Database, List<WholeKey>> limited = limited(keys);
-        boolean hasWritten = !addedBytes.isEmpty();
-        limited.forEach((database, batch) -> addedBytes.merge(database, bytes(batch), Long::sum));
-        if (isExceeded || overfull().isEmpty()) {
-            return !isExceeded;
-        }
-        // The estimate has also counted the keys that were replaced.
-        if (hasWritten) {
-            Pause.millis(COUNT_DELAY_MILLIS);
-            Map<Database, EvictingDatabase> counted = cluster.get();
-            if (databases != null && counted.keySet().containsAll(databases.keySet())) {
-                databases = counted;
-            } else {
-                return false;
-            }
-        }
-        addedBytes.clear();
-        limited.forEach((database, batch) -> addedBytes.put(database, newBytes(batch)));
-        return overfull().isEmpty();
+    private void grow(List<WholeKey> keys, ToLongFunction<List<WholeKey>> size) {
+        keys.stream()
+                .collect(Collectors.groupingBy(each -> Database.of(each.key())))
+                .forEach((database, own) -> {
+                    counted = counted == null && !database.isSharded() ? cluster.get() : counted;
+                    DatabaseLimit before = grown.getOrDefault(database, counted == null ? null : counted.get(database));
+                    long bytes = before == null ? 0 : size.applyAsLong(own);
+                    if (before != null && bytes > 0) {
+                        grown.put(database, before.plus(bytes));
+                    }
+                });
+    }
+
+    /** Returns false if the cluster does not tell. */
+    private boolean countAgain() {
+        Pause.millis(COUNT_DELAY_MILLIS);
+        Map<Database, DatabaseLimit> now = cluster.get();
+        boolean isComplete = counted != null && now.keySet().containsAll(counted.keySet());
+        counted = isComplete ? now : counted;
+        return isComplete;
     }
 
     /** Names the size that a database needs for all keys so far. */
     String refusal() {
-        EvictingDatabase database = overfull().orElseThrow();
-        return ("database %1$d would evict keys, because it needs %2$d MiB and has a limit of %3$,d bytes. Nothing"
-                        + " was evicted. Raise the limit with 'quorate database limit %1$d %2$dMiB', or add --accept-loss")
-                .formatted(
-                        database.number(),
-                        SizeLimit.mebibytesFor(bytes(database)),
-                        database.limit().maxBytes());
+        return overfull().orElseThrow().advice() + ", or add --accept-loss. Nothing was evicted";
     }
 
-    private Map<Database, List<WholeKey>> limited(List<WholeKey> keys) {
-        Map<Database, List<WholeKey>> byDatabase = keys.stream()
-                .collect(Collectors.groupingBy(each -> Database.of(each.key()), TreeMap::new, Collectors.toList()));
-        byDatabase.remove(Database.SHARDED);
-        if (databases == null && !byDatabase.isEmpty()) {
-            databases = cluster.get();
-        }
-        byDatabase.keySet().retainAll(databases == null ? List.of() : databases.keySet());
-        return byDatabase;
-    }
-
-    private Optional<EvictingDatabase> overfull() {
-        return (databases == null ? List.<EvictingDatabase>of() : databases.values())
-                .stream()
-                        .filter(each -> addedBytes.getOrDefault(each.limit().database(), 0L) > 0
-                                && !each.limit().holds(bytes(each)))
-                        .findFirst();
-    }
-
-    private long bytes(EvictingDatabase database) {
-        return database.bytes() + addedBytes.getOrDefault(database.limit().database(), 0L);
+    private Optional<DatabaseLimit> overfull() {
+        return grown.values().stream().filter(DatabaseLimit::isExceeded).findFirst();
     }
 
     private static long bytes(List<WholeKey> keys) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * Which databases a transfer reads, and which receives each. All numbers are those that clients use.
  *
- * @param targets the destination of each source database
+ * @param targets the destination of each source database; {@link Item#UNNUMBERED} for the sharded one
  * @param includesOthers whether all other databases are read too, and keep their numbers
  * @param isDefault whether no option has chosen where the keys go
  * @param unnumbered the database of the keys for which the input names none, if that is not the sharded one
@@ -69,11 +69,9 @@ public record DatabaseMapping(
                 : new DatabaseMapping(targets, false, false, unnumbered);
     }
 
-    /** Returns the mapping for keys that get a prefix or become JSON. By default, the sharded database receives one database. */
-    public DatabaseMapping converted(Numbering destination) {
-        return isDefault
-                ? new DatabaseMapping(Map.of(firstSource(), destination.sharded()), false, false, unnumbered)
-                : this;
+    /** Returns the mapping for keys of Redis that get a prefix or become JSON. By default, the sharded database receives one database. */
+    public DatabaseMapping converted() {
+        return isDefault ? new DatabaseMapping(Map.of(firstSource(), Item.UNNUMBERED), false, false, unnumbered) : this;
     }
 
     public int firstSource() {
@@ -81,10 +79,9 @@ public record DatabaseMapping(
     }
 
     /** Returns the destination of a database, unless it is omitted. */
-    public OptionalInt target(int source) {
-        return targets.containsKey(source) || (includesOthers && Numbering.isValid(source))
-                ? OptionalInt.of(targets.getOrDefault(source, source))
-                : OptionalInt.empty();
+    public Optional<Integer> target(int source) {
+        return Optional.ofNullable(
+                targets.getOrDefault(source, includesOthers && Numbering.isValid(source) ? source : null));
     }
 
     /** Returns the destination of each database to read, given those that have keys. */
@@ -95,23 +92,17 @@ public record DatabaseMapping(
         return all;
     }
 
-    /** Warns of each database that an import of all databases has omitted. */
-    public Stream<String> warnings(List<Integer> used) {
-        return allOmitted(used)
-                .filter(_ -> includesOthers)
-                .map(text -> "Warning: the cluster has only the databases 0 to " + (Database.COUNT - 1) + ". " + text);
-    }
-
-    /** Names the databases that an import has omitted on request. */
-    public Stream<String> advice(List<Integer> used) {
-        return allOmitted(used).filter(_ -> !includesOthers);
-    }
-
-    private Stream<String> allOmitted(List<Integer> used) {
-        return used.stream()
-                .filter(database -> target(database).isEmpty())
-                .map(database -> "Database %d also has keys. To import them, use --db %1$d:%s."
-                        .formatted(database, database < Database.COUNT ? database : "N"));
+    /** Names the databases that an import has omitted. That is a loss unless the user has asked for it. */
+    public void reportOmitted(List<Integer> used, Warnings warnings) {
+        for (int database : used.stream().filter(each -> target(each).isEmpty()).toList()) {
+            String text = "Database %d also has keys. To import them, use --db %1$d:%s."
+                    .formatted(database, database < Database.COUNT ? database : "N");
+            if (includesOthers) {
+                warnings.lose("Warning: the cluster has only the databases 0 to " + (Database.COUNT - 1) + ". " + text);
+            } else {
+                warnings.note(text);
+            }
+        }
     }
 
     /** Returns the advice for a cluster whose database 0 is sharded, unless the user has chosen where the keys go. */

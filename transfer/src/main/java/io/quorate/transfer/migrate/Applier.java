@@ -7,22 +7,28 @@ import io.quorate.core.key.Key;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.threads.Pause;
 import io.quorate.redis.rdb.RdbException;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.KeyDump;
+import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.TargetWriter.Stale;
 import io.quorate.transfer.migrate.translate.CommandTranslator;
 import io.quorate.transfer.migrate.translate.KeyCopy;
 import io.quorate.transfer.migrate.translate.Operation;
 import io.quorate.transfer.migrate.translate.ResyncException;
+import io.quorate.transfer.rdb.RdbReader;
 import io.quorate.transfer.redis.RedisAddress;
 import io.quorate.transfer.redis.RespClient;
 import io.quorate.transfer.redis.Servers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -101,10 +107,8 @@ final class Applier implements AutoCloseable {
                             .sum());
             Pause.millis(ROUND_MILLIS);
         }
-        SnapshotSizes.check(
-                route,
-                links.stream().map(ReplicaLink::snapshot).filter(Files::exists).toList(),
-                progress);
+        checkSizes(
+                links.stream().map(ReplicaLink::snapshot).filter(Files::exists).toList());
         if (!state.has(state.current("cleared"))) {
             if (!state.value("generation").equals("1")) {
                 progress.update(Progress.Phase.CLEARING, 0);
@@ -117,6 +121,28 @@ final class Applier implements AutoCloseable {
         progress.keys.set(0);
         for (ShardApplier shard : shards) {
             shard.loadSnapshot(pendingBytes());
+        }
+    }
+
+    /** Compares the snapshots with the size limits of the target, before any key is written. */
+    private void checkSizes(List<Path> snapshots) throws IOException, CommandFailedException {
+        KeySource all = sizes -> {
+            for (Path snapshot : snapshots) {
+                try (InputStream in = Files.newInputStream(snapshot)) {
+                    new RdbReader(in).copyTo(sizes);
+                }
+            }
+        };
+        Set<Integer> databases =
+                snapshots.isEmpty() ? Set.of() : route.databases().keySet();
+        for (DatabaseLimit full : DatabaseLimit.exceededBy(all, route.limits(databases), 0)) {
+            String warning = "Warning: " + full.advice() + ".";
+            if (full.evicts()) {
+                progress.lost(warning);
+            } else {
+                // The migration waits for room.
+                progress.notes.accept(warning);
+            }
         }
     }
 

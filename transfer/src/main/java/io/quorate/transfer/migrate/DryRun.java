@@ -4,7 +4,6 @@ import static io.quorate.transfer.redis.Resp.list;
 import static io.quorate.transfer.redis.Resp.text;
 
 import io.quorate.api.Limits;
-import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Reply;
@@ -15,6 +14,7 @@ import io.quorate.redis.search.IndexCatalog;
 import io.quorate.redis.search.IndexCommands;
 import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.index.ServerIndexes;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.migrate.Compatibility.Finding;
 import io.quorate.transfer.redis.RedisAddress;
@@ -65,12 +65,12 @@ public final class DryRun {
             for (Database destination : databases.values()) {
                 checkTarget(target, destination);
             }
-            Map<Integer, SizeLimit> limits = route.limits(databases.keySet());
+            Map<Integer, DatabaseLimit> limits = route.limits(databases.keySet());
             Map<String, String> ofTarget = facts(target, "server");
             ofTarget.put(
                     "maxmemory",
                     limits.values().stream()
-                            .map(limit -> text(limit.maxBytes()))
+                            .map(each -> text(each.limit().maxBytes()))
                             .findFirst()
                             .orElse("0"));
             long maxBytes = Long.parseLong(ofTarget.getOrDefault("proto-max-bulk-len", text(Long.MAX_VALUE)));
@@ -191,15 +191,15 @@ public final class DryRun {
     }
 
     /** The sizes on the two sides differ, so this is no problem. */
-    private void checkSize(SizeLimit limit, long bytes) {
-        if (bytes > limit.maxBytes()) {
+    private void checkSize(DatabaseLimit target, long bytes) {
+        if (bytes > target.limit().maxBytes()) {
             warn(
                     "Database %d of Quorate has a limit of %,d bytes, and its keys take %,d in the source. If they do not fit, the migration will %s. To keep all, raise the limit with 'quorate database limit %1$d'."
                             .formatted(
-                                    route.numbering().number(limit.database()),
-                                    limit.maxBytes(),
+                                    target.number(),
+                                    target.limit().maxBytes(),
                                     bytes,
-                                    limit.policy().mayEvict(true) ? "stop" : "wait"));
+                                    target.evicts() ? "stop" : "wait"));
         }
     }
 

@@ -9,6 +9,7 @@ import io.quorate.core.key.Key;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespClient;
@@ -126,9 +127,9 @@ public record Route(
                 .filter(_ -> !omitted.isEmpty());
     }
 
-    /** Returns the size limits of Quorate for databases of Redis.  */
-    Map<Integer, SizeLimit> limits(Set<Integer> ofRedis) throws IOException, CommandFailedException {
-        Map<Integer, SizeLimit> limits = new TreeMap<>();
+    /** Returns the size limits of Quorate for databases of Redis. */
+    Map<Integer, DatabaseLimit> limits(Set<Integer> ofRedis) throws IOException, CommandFailedException {
+        Map<Integer, DatabaseLimit> limits = new TreeMap<>();
         try (RespClient worker = quorate.connect()) {
             for (int database : ofRedis) {
                 Database target = quorateOf(database).orElseThrow();
@@ -138,7 +139,9 @@ public record Route(
                     SizeLimit.Policy policy = worker.config("maxmemory-policy")
                             .flatMap(SizeLimit.Policy::parse)
                             .orElse(SizeLimit.Policy.NOEVICTION);
-                    limits.put(database, new SizeLimit(target, maxBytes, policy));
+                    limits.put(
+                            database,
+                            new DatabaseLimit(numbering.number(target), new SizeLimit(target, maxBytes, policy), 0));
                 }
             }
         }

@@ -15,8 +15,8 @@ import io.quorate.core.key.Key;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
-import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
 import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.WholeKey;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -108,14 +108,15 @@ public record ClusterSite(String id, Cluster cluster) implements Site {
     @Override
     public List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException {
         List<Optional<Revision>> revisions = new ArrayList<>();
-        for (BulkResult result : cluster.keys().write(copies)) {
+        for (BulkResult result :
+                cluster.keys().write(copies.stream().map(Copy::toWrite).toList())) {
             revisions.add(revisionOf(copies.get(revisions.size()), result));
         }
         return revisions;
     }
 
     @Override
-    public Map<Database, EvictingDatabase> evicting() {
+    public Map<Database, DatabaseLimit> evicting() {
         return cluster.evicting();
     }
 

@@ -6,7 +6,7 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.key.Database;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.WholeKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ final class Reconciler {
     private final boolean bothWays;
     private final LongSupplier clock;
 
-    private Map<Database, EvictingDatabase> evicting = Map.of();
+    private Map<Database, DatabaseLimit> evicting = Map.of();
     private long evictingUntilMillis = Long.MIN_VALUE;
 
     private record Step(Side target, Site.Copy copy, CommonAncestor before, long expiresMillis) {}
@@ -125,13 +125,13 @@ final class Reconciler {
                 || !base.to().sent().isEmpty()) {
             return false;
         }
-        Optional<EvictingDatabase> database = Optional.ofNullable(evicting().get(Database.of(key)))
+        Optional<DatabaseLimit> database = Optional.ofNullable(evicting().get(Database.of(key)))
                 .filter(found -> found.limit().policy().mayEvict(original.expiresMillis() != Record.NEVER));
         database.ifPresent(found -> incomplete.add(found.number()));
         return database.isPresent();
     }
 
-    private synchronized Map<Database, EvictingDatabase> evicting() {
+    private synchronized Map<Database, DatabaseLimit> evicting() {
         if (clock.getAsLong() >= evictingUntilMillis) {
             evicting = to.evicting();
             evictingUntilMillis = clock.getAsLong() + LIMITS_MILLIS;

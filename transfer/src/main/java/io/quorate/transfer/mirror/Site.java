@@ -7,8 +7,8 @@ import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.key.Database;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
 import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.WholeKey;
 import java.util.List;
@@ -22,10 +22,12 @@ interface Site {
      *
      * @param elements those of a version that is a summary
      */
-    record Copy(Bytes key, Optional<Record> version, Revision expected, Optional<ElementSpool> elements)
-            implements ClusterKeys.Write {
-        @Override
-        public Command command() {
+    record Copy(Bytes key, Optional<Record> version, Revision expected, Optional<ElementSpool> elements) {
+        ClusterKeys.Write toWrite() {
+            return new ClusterKeys.Write(this::command, elements);
+        }
+
+        private Command command() {
             Condition unchanged = ClusterKeys.unchanged(expected);
             return version.<Command>map(record ->
                             new Command.Put(key, record.value(), unchanged, ClusterKeys.until(record.expiresMillis())))
@@ -51,7 +53,7 @@ interface Site {
     }
 
     /** Returns the databases that evict. */
-    Map<Database, EvictingDatabase> evicting();
+    Map<Database, DatabaseLimit> evicting();
 
     /** See {@code ClusterReads.collection}. */
     Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException;

@@ -113,7 +113,7 @@ class LineSourceTest {
                 "{\"db\":256,\"key\":\"\",\"value\":1}    | db must be",
                 "{\"db\":\"1\",\"key\":\"\",\"value\":1}  | db must be",
                 "{\"indexesBase64\":\"\"}                 | requires db",
-                "{\"keyBase64\":1234,\"value\":1}         | keyBase64 is not valid Base64",
+                "{\"keyBase64\":1234,\"value\":1}         | keyBase64 must be a Base64 string",
                 "{\"key\":\"k\",\"valueBase64\":\"!\"}    | valueBase64 is not valid Base64",
                 "{\"key\":\"k\",\"value\":\"\\ud83d\"}    | surrogate",
                 "{\"key\":\"k\",\"value\":1,\"ttl\":\"5s\"} | unknown member 'ttl'",

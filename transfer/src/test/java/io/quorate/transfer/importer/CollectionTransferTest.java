@@ -12,6 +12,7 @@ import io.quorate.transfer.export.DirectoryTarget;
 import io.quorate.transfer.export.ExportTarget;
 import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.export.JsonLinesTarget;
+import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
 import java.nio.file.Files;
@@ -136,7 +137,7 @@ class CollectionTransferTest {
                     FakeCluster.problem(problem, problem.equals("deadline") ? "unknown" : "not_applied"));
         };
         Path file = Files.write(root.resolve("in"), lines);
-        var options = new ImportOptions("", false, false, false, true, false);
+        var options = new ImportOptions("", false, false, false, true, false, DatabaseMapping.ALL);
         return cluster.load(ImportInput.file(file, FakeCluster.FORMATS), options, notes);
     }
 

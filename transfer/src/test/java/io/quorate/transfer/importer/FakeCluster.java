@@ -15,7 +15,6 @@ import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.ClusterKeys;
 import io.quorate.transfer.format.RecordLine;
 import io.quorate.transfer.format.TextFormats;
-import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.rdb.AppendOnlyFiles;
 import java.io.IOException;
@@ -45,11 +44,8 @@ final class FakeCluster implements AutoCloseable {
     private static final int ATTEMPTS = 3;
     static final Numbering NUMBERING = new Numbering(16);
     static final long NOW_MILLIS = 1_700_000_000_000L;
-    static final FileFormats FORMATS = new FileFormats(
-            new TextFormats(TextFormats.Quotes.AUTO, _ -> false),
-            DatabaseMapping.ALL,
-            false,
-            AppendOnlyFiles.LaterWrites.UNKNOWN);
+    static final FileFormats FORMATS =
+            new FileFormats(new TextFormats(TextFormats.Quotes.AUTO, _ -> false), AppendOnlyFiles.LaterWrites.UNKNOWN);
 
     /** It has no address, so the cluster's identity is unknown. */
     private static final AdminClient CONTROLLERS =

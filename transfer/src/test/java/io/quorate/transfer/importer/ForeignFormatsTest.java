@@ -2,7 +2,6 @@ package io.quorate.transfer.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.key.Numbering;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.Warnings;
@@ -23,7 +22,7 @@ class ForeignFormatsTest {
                 new ByteArrayInputStream(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)),
                 FakeCluster.FORMATS);
         List<String> errors = new ArrayList<>();
-        input.opener().open(() -> Numbering.DEFAULT, new Warnings(found::add)).copyTo(new KeyTarget() {
+        input.opener().open(new Warnings(found::add)).copyTo(new KeyTarget() {
             @Override
             public void write(Item item) {
                 WholeKey each = ((Item.Key) item).whole();

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.importer.Importer.Result;
+import io.quorate.transfer.key.DatabaseMapping;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,9 +31,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init")
 class ImportFormatsTest {
     private static final int RECORDS = 300;
-    private static final ImportOptions PLAN = new ImportOptions("", false, false, false, false, false);
-    private static final ImportOptions RESUME = new ImportOptions("", false, false, true, false, false);
-    private static final ImportOptions SKIP = new ImportOptions("", false, false, false, true, false);
+    private static final ImportOptions PLAN =
+            new ImportOptions("", false, false, false, false, false, DatabaseMapping.ALL);
+    private static final ImportOptions RESUME =
+            new ImportOptions("", false, false, true, false, false, DatabaseMapping.ALL);
+    private static final ImportOptions SKIP =
+            new ImportOptions("", false, false, false, true, false, DatabaseMapping.ALL);
 
     @TempDir
     Path root;

@@ -19,7 +19,9 @@ import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.export.JsonLinesTarget;
 import io.quorate.transfer.importer.Importer.Result;
 import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.Warnings;
+import io.quorate.transfer.key.WholeKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,9 +45,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** The writes, counts and exit codes of an import, and resuming it after an interruption at any point. */
 @SuppressWarnings("NullAway.Init")
 class ImporterTest {
-    private static final ImportOptions PLAN = new ImportOptions("", false, false, false, false, false);
-    private static final ImportOptions RESUME = new ImportOptions("", false, false, true, false, false);
-    private static final ImportOptions ABSENT = new ImportOptions("", true, false, false, false, false);
+    private static final ImportOptions PLAN =
+            new ImportOptions("", false, false, false, false, false, DatabaseMapping.ALL);
+    private static final ImportOptions RESUME =
+            new ImportOptions("", false, false, true, false, false, DatabaseMapping.ALL);
+    private static final ImportOptions ABSENT =
+            new ImportOptions("", true, false, false, false, false, DatabaseMapping.ALL);
 
     @TempDir
     Path root;
@@ -150,12 +155,7 @@ class ImporterTest {
         Files.writeString(file, "db,key,value\n,a,v\n0,b,v\n");
         DatabaseMapping mapping = DatabaseMapping.parse(Optional.empty(), List.of(option));
 
-        read(
-                PLAN,
-                ImportInput.file(
-                        file,
-                        new FileFormats(
-                                FakeCluster.FORMATS.text(), mapping, false, FakeCluster.FORMATS.laterWrites())));
+        read(new ImportOptions("", false, false, false, false, false, mapping));
 
         assertThat(cluster.records.keySet())
                 .containsExactlyElementsOf(Stream.concat(
@@ -172,6 +172,17 @@ class ImporterTest {
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(notes).singleElement().asString().endsWith("use 'a' with --db 0");
         assertThat(cluster.records).isEmpty();
+    }
+
+    @Test
+    void anErrorShowsALongNameAsText() throws Exception {
+        String name = "n".repeat(70);
+        Item key = new Item.Key(3, WholeKey.of(Bytes.utf8(name), Bytes.EMPTY, 2_000_000_000));
+
+        assertThat(read(PLAN, new ImportInput(Optional.empty(), _ -> target -> target.write(key)))
+                        .stopped()
+                        .orElseThrow())
+                .startsWith("key " + name + " in database 3: ");
     }
 
     @Test
@@ -220,7 +231,7 @@ class ImporterTest {
 
     @Test
     void thePrefixIsPrependedToEveryKey() throws Exception {
-        ImportOptions plan = new ImportOptions("old:", false, false, false, true, false);
+        ImportOptions plan = new ImportOptions("old:", false, false, false, true, false, DatabaseMapping.ALL);
         ended(
                 read(
                         plan,
@@ -267,7 +278,7 @@ class ImporterTest {
         java.util.Arrays.fill(lines, "{}");
         lines[29] = line("a");
         ended(
-                read(new ImportOptions("", false, false, false, true, false), lines),
+                read(new ImportOptions("", false, false, false, true, false, DatabaseMapping.ALL), lines),
                 ExitCode.OK,
                 "1 written, 29 skipped (0 expired, 0 existing, 29 malformed), 0 rejected, 0 unknown");
         assertThat(notes).hasSize(21).last().isEqualTo("Further errors are not shown.");
@@ -277,10 +288,15 @@ class ImporterTest {
     @Test
     void aDryRunReadsEverythingAndWritesNothing() throws Exception {
         ended(
-                read(new ImportOptions("", false, true, false, false, false), line("a"), "{}", line("b"), "x"),
+                read(
+                        new ImportOptions("", false, true, false, false, false, DatabaseMapping.ALL),
+                        line("a"),
+                        "{}",
+                        line("b"),
+                        "x"),
                 ExitCode.USAGE,
                 "2 written, 2 skipped (0 expired, 0 existing, 2 malformed), 0 rejected, 0 unknown");
-        assertThat(notes).hasSize(2);
+        assertThat(notes).hasSize(3).first().asString().contains("No controller", "sharded database is 0");
         assertThat(cluster.batches).isEmpty();
         assertThat(progress).doesNotExist();
     }
@@ -315,7 +331,7 @@ class ImporterTest {
         lines[200] = "x";
         read(PLAN, lines);
 
-        refused(new ImportOptions("p", false, false, true, false, false), "with --prefix-with ''");
+        refused(new ImportOptions("p", false, false, true, false, false, DatabaseMapping.ALL), "with --prefix-with ''");
         Files.writeString(file, String.join("\n", lines(300)).replace("k0127", "other"));
         refused(RESUME, "records differ");
         Files.writeString(file, line("a"));
@@ -433,7 +449,7 @@ class ImporterTest {
         Files.createDirectory(directory.resolve(".quorate"));
 
         Result ending = read(
-                new ImportOptions("", false, false, false, skips, false),
+                new ImportOptions("", false, false, false, skips, false, DatabaseMapping.ALL),
                 ImportInput.directory(Path.of(directory + "/"), FakeCluster.FORMATS));
         assertThat(ending.exitCode()).isEqualTo(exitCode);
         assertThat(ending.counts().written()).isEqualTo(written);

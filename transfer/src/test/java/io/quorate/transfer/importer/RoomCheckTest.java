@@ -6,7 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
-import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.WholeKey;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ class RoomCheckTest {
     }
 
     private static RoomCheck check(long usedBytes, boolean keysExist) {
-        return new RoomCheck(() -> Map.of(LIMIT.database(), new EvictingDatabase(1, LIMIT, usedBytes)), _ -> keysExist);
+        return new RoomCheck(() -> Map.of(LIMIT.database(), new DatabaseLimit(1, LIMIT, usedBytes)), _ -> keysExist);
     }
 
     @Test

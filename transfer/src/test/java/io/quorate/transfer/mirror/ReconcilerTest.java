@@ -15,8 +15,8 @@ import io.quorate.core.key.Database;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.transfer.StringElements;
 import io.quorate.transfer.admin.RequestFailedException;
-import io.quorate.transfer.cluster.Cluster.EvictingDatabase;
 import io.quorate.transfer.cluster.ClusterReads;
+import io.quorate.transfer.key.DatabaseLimit;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.WholeKey;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ class ReconcilerTest {
         Runnable beforeWrite = () -> {};
         List<String> rollbacks = List.of();
         List<Element> elements = List.of();
-        Map<Database, EvictingDatabase> evicting = Map.of();
+        Map<Database, DatabaseLimit> evicting = Map.of();
         long aheadMillis;
         boolean losesRequests;
         boolean losesAnswers;
@@ -109,7 +109,7 @@ class ReconcilerTest {
         }
 
         @Override
-        public Map<Database, EvictingDatabase> evicting() {
+        public Map<Database, DatabaseLimit> evicting() {
             return evicting;
         }
 
@@ -279,8 +279,7 @@ class ReconcilerTest {
     void aKeyThatTheTargetMayHaveEvictedIsNotCopiedUntilItChanges(SizeLimit.Policy policy, String expected) {
         Database database = new Database(1);
         Bytes key = database.stored(KEY);
-        to.evicting =
-                Map.of(database, new EvictingDatabase(1, new SizeLimit(database, SizeLimit.MIN_BYTES, policy), 0));
+        to.evicting = Map.of(database, new DatabaseLimit(1, new SizeLimit(database, SizeLimit.MIN_BYTES, policy), 0));
         from.set(key, "a");
         pass(false);
         assertThat(to.text(key)).isEqualTo("a");

@@ -2,6 +2,7 @@ package io.quorate.cli.command.access;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.Table;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.GrantSyntax;
@@ -65,6 +66,7 @@ public final class RoleCommands extends CommandGroup {
         @Option(
                 names = "--db",
                 paramLabel = "N",
+                converter = DatabaseOption.Parser.class,
                 description =
                         "The database of the read: and write: grants. Redis clients start in 0. Without it, a prefix"
                                 + " covers keys of the sharded database and pub/sub channels, and the empty prefix covers everything.")
@@ -75,9 +77,6 @@ public final class RoleCommands extends CommandGroup {
             require(
                     grants.size() <= AccessRules.MAX_LIST_LENGTH,
                     "A role can have at most " + AccessRules.MAX_LIST_LENGTH + " grants.");
-            require(
-                    database == null || Numbering.isValid(database),
-                    "--db must be from 0 to 255, not " + database + ".");
             for (String grant : grants) {
                 // Only the controller knows the right spelling.
                 require(

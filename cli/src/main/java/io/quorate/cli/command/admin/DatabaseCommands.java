@@ -2,13 +2,13 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.CommandGroup;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
-import io.quorate.core.key.Numbering;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.node.config.SettingType;
 import io.quorate.platform.failure.CommandFailedException;
@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,7 +79,11 @@ public final class DatabaseCommands extends CommandGroup {
                 "noeviction, allkeys-lru, allkeys-lfu, allkeys-lrm, allkeys-random, volatile-lru, volatile-lfu, volatile-lrm, volatile-random or volatile-ttl";
         private static final SettingType SIZE = SettingType.size(SizeLimit.MIN_BYTES, SizeLimit.MAX_BYTES);
 
-        @Parameters(index = "0", paramLabel = "DATABASE", description = "Its number, from 0 to 255.")
+        @Parameters(
+                index = "0",
+                paramLabel = "DATABASE",
+                converter = DatabaseOption.Parser.class,
+                description = "Its number, from 0 to 255.")
         private int database;
 
         @Parameters(index = "1", paramLabel = "SIZE", description = "At least 1MiB, such as 200MiB; or none.")
@@ -96,7 +99,6 @@ public final class DatabaseCommands extends CommandGroup {
         @Override
         protected void run(AdminClient admin) throws RequestFailedException, CommandFailedException {
             boolean isNone = size.equalsIgnoreCase("none") || size.equals("0");
-            require(Numbering.isValid(database), "DATABASE must be from 0 to 255, not " + database + ".");
             require(
                     isNone || SIZE.accepts(size),
                     "SIZE must be at least 1MiB, such as 200MiB, or none; not '" + size + "'.");
@@ -120,20 +122,23 @@ public final class DatabaseCommands extends CommandGroup {
             name = "allow-writes",
             description = "Makes databases accept writes again after the cutover of a reverse migration.")
     static final class AllowWrites extends RemoteCommand {
-        @Parameters(paramLabel = "DATABASE", description = "Their numbers, from 0 to 255. Default: all.")
+        @Parameters(
+                paramLabel = "DATABASE",
+                converter = DatabaseOption.Parser.class,
+                description = "Their numbers, from 0 to 255. Default: all.")
         private List<Integer> databases = new ArrayList<>();
 
         @Override
         protected void execute() throws CommandFailedException {
-            Limit.require(databases.stream().allMatch(Numbering::isValid), "DATABASE must be from 0 to 255.");
-            List<Integer> chosen = databases.isEmpty()
-                    ? IntStream.range(0, Database.COUNT).boxed().toList()
-                    : databases;
             try (Cluster target = BulkClient.cluster(cluster, out::note);
                     RespClient worker = target.redis()) {
                 WriteBlock.allowWrites(
                         worker,
-                        chosen.stream().map(worker.numbering()::database).toList());
+                        databases.isEmpty()
+                                ? Database.ALL
+                                : databases.stream()
+                                        .map(worker.numbering()::database)
+                                        .toList());
             } catch (IOException e) {
                 throw new CommandFailedException(
                         ExitCode.UNREACHABLE,

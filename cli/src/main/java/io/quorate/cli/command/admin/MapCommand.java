@@ -32,7 +32,6 @@ public final class MapCommand extends AdminCommand {
             AdminApi.Partitions partitions = admin.partitions();
             out.print(table(partitions.partitions(), partitions.summary().hasSlots()), partitions);
         } else {
-            database.check(key, admin::numbering);
             AdminApi.KeyRoute route =
                     admin.get("/map?key=" + Urls.encode(key) + database.parameter(), AdminApi.KeyRoute.class);
             out.print(

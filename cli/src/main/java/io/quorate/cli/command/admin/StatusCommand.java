@@ -3,14 +3,12 @@ package io.quorate.cli.command.admin;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.BackupText;
 import io.quorate.cli.command.Table;
-import io.quorate.cli.command.Terminal;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.Survival;
 import io.quorate.http.controller.AdminApi;
-import io.quorate.platform.threads.Pause;
 import io.quorate.platform.tls.Subject;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -45,31 +43,10 @@ public final class StatusCommand extends AdminCommand {
     @Override
     protected void run(AdminClient admin) throws RequestFailedException {
         if (watch) {
-            watch(admin);
+            watch(() -> status(admin), StatusCommand::text, REFRESH_MILLIS);
         } else {
             Report status = status(admin);
             out.print(text(status), status);
-        }
-    }
-
-    private void watch(AdminClient admin) {
-        String last = "";
-        while (!Thread.currentThread().isInterrupted() && !out.isClosed()) {
-            String text;
-            Object json;
-            try {
-                Report status = status(admin);
-                text = text(status);
-                json = status;
-            } catch (RequestFailedException failed) {
-                text = String.valueOf(failed.getMessage());
-                json = failed.json();
-            }
-            if (!text.equals(last)) {
-                out.print((Terminal.isStdout() ? Terminal.CLEAR : "") + text + System.lineSeparator(), json);
-                last = text;
-            }
-            Pause.millis(REFRESH_MILLIS);
         }
     }
 

@@ -1,12 +1,11 @@
 package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.Terminal;
-import io.quorate.core.key.Numbering;
 import io.quorate.http.monitor.Activity;
 import io.quorate.platform.text.Printable;
-import io.quorate.platform.threads.Pause;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Instant;
@@ -34,27 +33,21 @@ public final class TopCommand extends AdminCommand {
             description = "Prints once and exits. This is the default unless the output is a terminal.")
     private boolean once;
 
-    @Option(names = "--db", paramLabel = "N", description = "Shows only the keys and requests of this database.")
+    @Option(
+            names = "--db",
+            paramLabel = "N",
+            converter = DatabaseOption.Parser.class,
+            description = "Shows only the keys and requests of this database.")
     private @Nullable Integer database;
 
     @Override
     protected void run(AdminClient admin) throws RequestFailedException {
-        if (database != null && !Numbering.isValid(database)) {
-            throw RequestFailedException.badRequest("--db must be from 0 to 255, not " + database + ".");
-        }
         String path = "/admin/activity" + (database == null ? "" : "?db=" + database);
         Activity activity = admin.get(path, Activity.class);
         if (once || out.isJson() || !Terminal.isStdout()) {
             out.print(text(activity), activity);
-            return;
-        }
-        out.line(Terminal.CLEAR + text(activity));
-        while (Pause.millis(REFRESH_MILLIS) && !out.isClosed()) {
-            try {
-                out.line(Terminal.CLEAR + text(admin.get(path, Activity.class)));
-            } catch (RequestFailedException failed) {
-                out.line(Terminal.CLEAR + failed.getMessage());
-            }
+        } else {
+            watch(() -> admin.get(path, Activity.class), TopCommand::text, REFRESH_MILLIS);
         }
     }
 

@@ -70,7 +70,7 @@ public final class HistoryCommand extends AdminCommand {
         RestorePoints points = new RestorePoints(catalog);
         RestorePoints.Restorable newest = points.at(Optional.empty(), OptionalInt.empty());
         Numbering numbering = catalog.numbering(newest.point());
-        Database chosen = DatabaseOption.prefix(number, key, numbering).database();
+        Database chosen = DatabaseOption.of(number, Bytes.utf8(key), numbering);
         List<KeyVersions.Version> versions = versions(catalog, newest, chosen);
         versions.forEach(this::print);
         if (points.spans().size() > 1 || !catalog.lost().isEmpty()) {

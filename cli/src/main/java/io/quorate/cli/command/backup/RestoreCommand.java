@@ -2,12 +2,14 @@ package io.quorate.cli.command.backup;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.DatabaseOption;
+import io.quorate.cli.command.Output;
 import io.quorate.cli.command.ProgressMeter;
+import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.client.ListOptions;
-import io.quorate.client.QuorateClient;
+import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.key.Numbering;
@@ -17,22 +19,28 @@ import io.quorate.platform.text.Sentence;
 import io.quorate.storage.backup.Catalog;
 import io.quorate.storage.backup.Replay;
 import io.quorate.storage.backup.RestorePoints;
-import io.quorate.transfer.admin.AdminClient;
+import io.quorate.storage.backup.RestorePoints.Restorable;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
-import io.quorate.transfer.cluster.ClusterKeys;
+import io.quorate.transfer.importer.BackupSource;
 import io.quorate.transfer.importer.ImportCounts;
 import io.quorate.transfer.importer.ImportInput;
 import io.quorate.transfer.importer.ImportOptions;
 import io.quorate.transfer.importer.Importer;
+import io.quorate.transfer.key.DatabaseLimit;
+import io.quorate.transfer.key.DatabaseMapping;
 import io.quorate.transfer.key.Warnings;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +55,7 @@ import picocli.CommandLine.Parameters;
             "With --prefix or --db, writes the matching keys into any cluster as new versions. In another cluster, the"
                     + " fencing tokens of locks can be lower than before."
         })
-public final class RestoreCommand extends AdminCommand {
+public final class RestoreCommand extends RemoteCommand {
     @Parameters(paramLabel = "TARGET", description = BackupSecretOptions.TARGET)
     private String target = "";
 
@@ -74,14 +82,12 @@ public final class RestoreCommand extends AdminCommand {
                     "Restores only the keys with this prefix, skipping keys that exist. Without --db, '' stands for the keys of all databases.")
     private @Nullable String prefix;
 
-    @Mixin
-    private DatabaseOption database = new DatabaseOption();
-
     @Option(
-            names = "--into-db",
-            paramLabel = "N",
-            description = "With --db: writes the keys into this database instead.")
-    private @Nullable Integer intoNumber;
+            names = "--db",
+            paramLabel = "N|FROM:TO",
+            description =
+                    "Restores only the keys of database N, or those of database FROM into database TO. Redis clients start in 0. Default: with a prefix, the sharded database.")
+    private @Nullable String database;
 
     @Option(
             names = "--overwrite",
@@ -104,96 +110,167 @@ public final class RestoreCommand extends AdminCommand {
     private boolean users;
 
     @Override
-    protected void run(AdminClient admin) throws CommandFailedException {
-        boolean isFull = prefix == null && database.number().isEmpty();
+    protected void execute() throws CommandFailedException {
+        boolean isFull = prefix == null && database == null;
         if (isFull && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
                     "--overwrite and --prefix-with require --prefix or --db. Use --prefix '' for all keys.");
         }
-        if (intoNumber != null && (database.number().isEmpty() || !Numbering.isValid(intoNumber))) {
-            throw CommandFailedException.usage("--into-db requires --db, and a number from 0 to 255.");
-        }
+        DatabaseMapping mapping =
+                DatabaseMapping.parse(Optional.empty(), database == null ? List.of() : List.of(database));
         Optional<Instant> time =
                 at == null ? Optional.empty() : Optional.of(Timestamps.parse("--at", at, ZoneId.systemDefault()));
-        BackupOperations operations = new BackupOperations(admin, out::note);
-        time.ifPresent(operations::flushFor);
-        Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);
-        RestorePoints.Restorable point =
-                new RestorePoints(catalog).at(time, span == null ? OptionalInt.empty() : OptionalInt.of(span));
-        catalog.lost().stream()
-                .findFirst()
-                .ifPresent(lost -> out.note("Some restore points may be lost: " + lost + "."));
-        Optional<CommandFailedException> shortfall;
-        if (isFull) {
-            operations.restore(BackupSecretOptions.absolute(target), point.location());
-            out.print("restored to " + point.time(), BackupTargetCommands.json(point));
-            catalog.latestRedisConfig()
-                    .filter(latest ->
-                            point.point().redis().isEmpty() && !latest.limits().isEmpty())
-                    .ifPresent(latest -> new LimitCheck(admin, out::note).noteOmitted(latest));
-            shortfall = isEmpty() ? Optional.of(foundNothing("the backup had no keys", point)) : Optional.empty();
-        } else {
-            shortfall = write(admin, catalog, point);
-        }
-        if (users) {
-            operations.restoreUsers(BackupSecretOptions.absolute(target));
-            out.note("Missing users and roles are restored. Existing ones and the security setting are unchanged.");
-        }
-        if (shortfall.isPresent()) {
-            throw shortfall.get();
+        try (Cluster destination = BulkClient.cluster(cluster, out::note)) {
+            BackupOperations operations = new BackupOperations(destination.controllers(), out::note);
+            time.ifPresent(operations::flushFor);
+            Catalog catalog = secrets.open(target, Catalog.Check.EXISTS);
+            Restorable point =
+                    new RestorePoints(catalog).at(time, span == null ? OptionalInt.empty() : OptionalInt.of(span));
+            catalog.lost().stream()
+                    .findFirst()
+                    .ifPresent(lost -> out.note("Some restore points may be lost: " + lost + "."));
+            Optional<CommandFailedException> shortfall;
+            if (isFull) {
+                operations.restore(BackupSecretOptions.absolute(target), point.location());
+                out.print("restored to " + point.time(), BackupTargetCommands.json(point));
+                catalog.latestRedisConfig()
+                        .filter(latest -> point.point().redis().isEmpty()
+                                && !latest.limits().isEmpty())
+                        .ifPresent(latest ->
+                                noteOmitted(latest, limits(destination).keySet()));
+                shortfall = Optional.of(foundNothing("the backup had no keys", point))
+                        .filter(_ -> isEmpty(destination));
+            } else {
+                shortfall = write(new BackupState(catalog, point), mapping, destination);
+            }
+            if (users) {
+                operations.restoreUsers(BackupSecretOptions.absolute(target));
+                out.note("Missing users and roles are restored. Existing ones and the security setting are unchanged.");
+            }
+            if (shortfall.isPresent()) {
+                throw shortfall.get();
+            }
         }
     }
 
     /** A user who may restore need not be allowed to list keys. */
-    private boolean isEmpty() throws CommandFailedException {
-        try (QuorateClient client = BulkClient.open(cluster, out::note)) {
-            var page = new ClusterKeys(client)
-                    .list(KeyPrefix.ALL, ListOptions.of("").pageSize(1));
+    private static boolean isEmpty(Cluster destination) {
+        try {
+            var page = destination.keys().list(KeyPrefix.ALL, ListOptions.of("").pageSize(1));
             return page.records().isEmpty() && page.cursor().isEmpty();
         } catch (RequestFailedException unknown) {
             return false;
         }
     }
 
-    /** Returns the failure if everything that could be restored is, but that is nothing, or incomplete. */
-    private Optional<CommandFailedException> write(AdminClient admin, Catalog catalog, RestorePoints.Restorable point)
-            throws CommandFailedException {
-        Numbering ofBackup = catalog.numbering(point.point());
-        KeyPrefix scope = DatabaseOption.scope(database.number(), Objects.requireNonNullElse(prefix, ""), ofBackup);
-        Optional<Integer> into = intoNumber == null ? database.number() : Optional.of(intoNumber);
-        ImportOptions options = new ImportOptions(keyPrefix, !overwrite, false, false, false, acceptsLoss);
-        Warnings warnings = new Warnings(out::note);
-        Importer.Result result;
-        try (ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.");
-                Cluster destination = BulkClient.cluster(cluster, out::note)) {
-            if (!acceptsLoss) {
-                Optional<Database> chosen = into.map(destination.keys().numbering()::database);
-                new LimitCheck(admin, out::note)
-                        .checkRoom(
-                                catalog,
-                                point.point(),
-                                scope,
-                                chosen,
-                                Bytes.utf8(keyPrefix).length());
+    /** Returns none if the user may not see them. */
+    private Map<Database, DatabaseLimit> limits(Cluster destination) {
+        try {
+            return destination.limits();
+        } catch (RequestFailedException unknown) {
+            out.note("The size limits of the databases were not checked: "
+                    + Sentence.terminated(String.valueOf(unknown.getMessage())));
+            return Map.of();
+        }
+    }
+
+    /** Names the limits of a backup's label that a full restore has left out. */
+    private void noteOmitted(RedisConfig latest, Set<Database> limited) {
+        String cause = ", because the backup does not record the limits of that time. To set its latest one, run ";
+        SizeLimit fallback = latest.defaultLimit();
+        if (fallback.maxBytes() > 0 && limited.size() < Database.UNSHARDED.size()) {
+            out.note("There is no default size limit%s'CONFIG SET maxmemory %d maxmemory-policy %s'."
+                    .formatted(cause, fallback.maxBytes(), fallback.policy().label()));
+        }
+        for (SizeLimit limit : latest.limits()) {
+            if (latest.hasOwnLimit(limit.database()) && !limited.contains(limit.database())) {
+                out.note("Database %1$d has no size limit%2$s'quorate database limit %1$d %3$d --policy %4$s'."
+                        .formatted(
+                                latest.numbering().number(limit.database()),
+                                cause,
+                                limit.maxBytes(),
+                                limit.policy().label()));
             }
-            result = catalog.retryingWithoutLostFiles(() -> {
+        }
+    }
+
+    /** The keys of a backup at a restore point. */
+    private record BackupState(Catalog catalog, Restorable point) {
+        interface Reading<T> {
+            T of(Replay replay) throws IOException, CommandFailedException;
+        }
+
+        Numbering numbering() {
+            return catalog.numbering(point.point());
+        }
+
+        <T> T read(KeyPrefix scope, Reading<T> reading) {
+            return catalog.retryingWithoutLostFiles(() -> {
                 try (Replay replay = Replay.ofAll(catalog, point.point(), scope)) {
-                    ImportInput input = ImportInput.backup(replay, into);
-                    return new Importer(input, options, destination, System::currentTimeMillis, warnings, meter).run();
+                    return reading.of(replay);
                 } catch (IOException | CommandFailedException e) {
                     throw new IllegalStateException("importing records does not access files", e);
                 }
             });
         }
-        report(result, point);
+    }
+
+    /** Returns the failure if everything that could be restored is, but that is nothing, or incomplete. */
+    private Optional<CommandFailedException> write(BackupState backup, DatabaseMapping mapping, Cluster destination)
+            throws CommandFailedException {
+        Optional<Integer> from = Optional.of(mapping.firstSource()).filter(_ -> database != null);
+        KeyPrefix scope = DatabaseOption.scope(from, Objects.requireNonNullElse(prefix, ""), backup.numbering());
+        Numbering numbering = destination.keys().numbering();
+        ToIntFunction<Database> numbers = each -> from.flatMap(mapping::target).orElse(numbering.number(each));
+        if (!acceptsLoss) {
+            checkRoom(backup, scope, numbers, destination);
+        }
+        var options = new ImportOptions(keyPrefix, !overwrite, false, false, false, acceptsLoss, DatabaseMapping.ALL);
+        Warnings warnings = new Warnings(out::note);
+        Importer.Result result;
+        try (ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.")) {
+            result = backup.read(scope, replay -> {
+                ImportInput input = new ImportInput(Optional.empty(), _ -> new BackupSource(replay, numbers, warnings));
+                return new Importer(input, options, destination, System::currentTimeMillis, warnings, meter).run();
+            });
+        }
+        report(result, backup.point());
         return !acceptsLoss && warnings.hasLoss()
                 ? Optional.of(
                         CommandFailedException.usage(
                                 "The restore is incomplete; the warnings above name what is missing. To do without it, add --accept-loss."))
-                : ifNothingWritten(result.counts(), catalog, point, scope);
+                : ifNothingWritten(result.counts(), backup, scope);
     }
 
-    private void report(Importer.Result result, RestorePoints.Restorable point) throws CommandFailedException {
+    /** Refuses keys that do not fit even into an empty database. The import stops before other evictions. */
+    private void checkRoom(BackupState backup, KeyPrefix scope, ToIntFunction<Database> numbers, Cluster destination)
+            throws CommandFailedException {
+        Map<Integer, DatabaseLimit> evicting = limits(destination).values().stream()
+                .filter(DatabaseLimit::evicts)
+                .collect(Collectors.toMap(DatabaseLimit::number, each -> each));
+        int prefixBytes = Bytes.utf8(keyPrefix).length();
+        List<DatabaseLimit> exceeded = evicting.isEmpty()
+                ? List.of()
+                : backup.read(
+                        scope,
+                        replay -> DatabaseLimit.exceededBy(
+                                new BackupSource(replay, numbers, new Warnings(_ -> {})), evicting, prefixBytes));
+        if (!exceeded.isEmpty()) {
+            Database source =
+                    scope.spansDatabases() ? exceeded.getFirst().limit().database() : scope.database();
+            String earlier = backup.point()
+                    .point()
+                    .redis()
+                    .map(then -> then.limitOf(source).maxBytes())
+                    .map(bytes ->
+                            " At the restore point, its limit was " + (bytes == 0 ? "none" : Output.size(bytes)) + ".")
+                    .orElse("");
+            throw new CommandFailedException("Nothing was restored: "
+                    + exceeded.getFirst().advice() + ", choose a longer prefix, or add --accept-loss." + earlier);
+        }
+    }
+
+    private void report(Importer.Result result, Restorable point) throws CommandFailedException {
         Map<String, Object> json = result.counts().json();
         json.putAll(BackupTargetCommands.json(point));
         out.print("as of " + point.time() + ": " + result.counts(), json);
@@ -210,8 +287,7 @@ public final class RestoreCommand extends AdminCommand {
     }
 
     private Optional<CommandFailedException> ifNothingWritten(
-            ImportCounts counts, Catalog catalog, RestorePoints.Restorable point, KeyPrefix scope)
-            throws CommandFailedException {
+            ImportCounts counts, BackupState backup, KeyPrefix scope) {
         if (counts.written() + counts.writtenOrExisting() > 0) {
             return Optional.empty();
         }
@@ -221,35 +297,28 @@ public final class RestoreCommand extends AdminCommand {
                     "Nothing was restored: the keys exist in the cluster. To replace their values, add --overwrite"
                             + (at == null ? " and choose a time before the change with --at." : ".")));
         }
-        Numbering numbering = catalog.numbering(point.point());
+        Numbering numbering = backup.numbering();
         String where = scope.spansDatabases() ? "" : " in database " + numbering.number(scope.database());
         String had = " had the prefix '" + Objects.requireNonNullElse(prefix, "") + "'";
-        if (database.number().isEmpty()
+        if (counts.expired() > 0) {
+            return Optional.of(foundNothing("the TTLs have ended of all keys" + where + " that" + had, backup.point()));
+        }
+        boolean isInZero = database == null
                 && !scope.spansDatabases()
                 && numbering.sharded() != 0
-                && counts.expired() == 0
-                && hasKeys(catalog, point, KeyPrefix.of(numbering.database(0), scope.name()))) {
-            return Optional.of(new CommandFailedException(
-                    Problem.KEY_NOT_FOUND.exitCode(),
-                    "Nothing was restored: no key" + where + had + " at " + point.time()
-                            + ", but some in database 0 did. Add --db 0."));
-        }
-        return Optional.of(foundNothing(
-                counts.expired() > 0
-                        ? "the TTLs have ended of all keys" + where + " that" + had
-                        : "no key" + where + had,
-                point));
+                && backup.read(
+                        KeyPrefix.of(numbering.database(0), scope.name()),
+                        replay -> replay.records().hasNext());
+        return Optional.of(
+                isInZero
+                        ? new CommandFailedException(
+                                Problem.KEY_NOT_FOUND.exitCode(),
+                                "Nothing was restored: no key" + where + had + " at "
+                                        + backup.point().time() + ", but some in database 0 did. Add --db 0.")
+                        : foundNothing("no key" + where + had, backup.point()));
     }
 
-    private static boolean hasKeys(Catalog catalog, RestorePoints.Restorable point, KeyPrefix scope) {
-        return catalog.retryingWithoutLostFiles(() -> {
-            try (Replay replay = Replay.ofAll(catalog, point.point(), scope)) {
-                return replay.records().hasNext();
-            }
-        });
-    }
-
-    private static CommandFailedException foundNothing(String reason, RestorePoints.Restorable point) {
+    private static CommandFailedException foundNothing(String reason, Restorable point) {
         return new CommandFailedException(
                 Problem.KEY_NOT_FOUND.exitCode(),
                 "Nothing was restored: " + reason + " at " + point.time()

@@ -27,10 +27,14 @@ import io.quorate.storage.backup.Replay;
 import io.quorate.storage.backup.RestorePoints;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
+import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.ClusterKeys;
-import io.quorate.transfer.export.ClusterSource;
+import io.quorate.transfer.export.ExportTarget;
+import io.quorate.transfer.export.Exporter;
 import io.quorate.transfer.importer.BackupSource;
+import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.StoredItems;
+import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -230,7 +234,13 @@ public final class RestoreDrill implements AutoCloseable, RunningCluster.Events 
         Checksum served = new Checksum(cutoffMillis, skipped);
         try (QuorateClient client = client()) {
             ClusterKeys keys = new ClusterKeys(client);
-            new ClusterSource(keys).copyTo(item -> served.add(StoredItems.write(item, keys.numbering())));
+            ExportTarget target = item -> {
+                if (item instanceof Item.Key) {
+                    served.add(StoredItems.write(item, keys.numbering()));
+                }
+            };
+            new Exporter(keys, Cluster.RedisPort.NONE, KeyPrefix.ALL, target, _ -> {}, new Warnings(_ -> {}))
+                    .run("", false);
         } catch (IOException | RequestFailedException e) {
             throw new CommandFailedException("The restore test failed: " + e.getMessage());
         }

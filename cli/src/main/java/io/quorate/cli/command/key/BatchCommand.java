@@ -3,19 +3,19 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Problem;
-import io.quorate.cli.command.KeyCalls;
+import io.quorate.cli.command.DatabaseOption;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
-import io.quorate.client.KeyCodec;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateException;
 import io.quorate.client.ReadResult;
 import io.quorate.client.WriteOptions;
 import io.quorate.client.transaction.CommitResult;
-import io.quorate.core.collection.BytePacker;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.ClusterKeys;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -97,8 +97,8 @@ public final class BatchCommand extends KeyClientCommand {
             throws CommandFailedException {
         List<BatchItem> items = entries.stream().map(BatchInput.Entry::item).toList();
         Sent sent = sent(client, entries);
-        List<BatchItemResult> results = KeyCalls.batch(() -> sent.client()
-                .batch(sent.entries().stream().map(BatchInput.Entry::item).toList(), idempotencyKey()));
+        List<BatchItemResult> results = sent.client()
+                .batch(sent.entries().stream().map(BatchInput.Entry::item).toList(), idempotencyKey());
         Optional<RequestFailedException> firstFailure = Optional.empty();
         for (int i = 0; i < items.size(); i++) {
             ItemLine line = ItemLine.of(items.get(i), results.get(i));
@@ -116,40 +116,19 @@ public final class BatchCommand extends KeyClientCommand {
 
     private record Sent(QuorateClient client, List<BatchInput.Entry> entries) {}
 
-    /** A key is the number of its database in one byte, and then its name. */
-    private record Numbered() implements KeyCodec {
-        @Override
-        public int database(Bytes key) {
-            return Byte.toUnsignedInt(key.at(0));
-        }
-
-        @Override
-        public Bytes name(Bytes key) {
-            return key.view(1, key.length());
-        }
-
-        @Override
-        public Bytes key(int database, Bytes name) {
-            return BytePacker.join(List.of(Bytes.wrap(new byte[] {(byte) database}), name));
-        }
-    }
-
-    /** If an item has its own database, the keys of all items get their numbers. */
+    /** If an item has its own database, all items get their stored keys. */
     private Sent sent(QuorateClient client, List<BatchInput.Entry> entries) throws CommandFailedException {
         if (entries.stream().allMatch(each -> each.database().isEmpty())) {
             return new Sent(client, entries);
         }
-        Optional<Integer> given = database.number();
-        int fallback = given.isPresent()
-                ? given.get()
-                : new ClusterKeys(client).numbering().sharded();
-        KeyCodec keys = new Numbered();
-        return new Sent(
-                client.allDatabases(keys),
-                entries.stream()
-                        .map(each -> each.withKey(keys.key(
-                                each.database().orElse(fallback), each.item().key())))
-                        .toList());
+        ClusterKeys keys = new ClusterKeys(client);
+        List<BatchInput.Entry> stored = new ArrayList<>();
+        for (BatchInput.Entry each : entries) {
+            Bytes name = each.item().key();
+            stored.add(each.withKey(DatabaseOption.of(each.database().or(database::number), name, keys.numbering())
+                    .stored(name)));
+        }
+        return new Sent(keys.stored(), stored);
     }
 
     private String idempotencyKey() {
@@ -158,23 +137,21 @@ public final class BatchCommand extends KeyClientCommand {
 
     private Optional<RequestFailedException> sendAtomic(QuorateClient client, List<BatchInput.Entry> entries)
             throws CommandFailedException {
-        List<Command> commands = entries.stream().map(BatchInput.Entry::command).toList();
         Sent sent = sent(client, entries);
+        List<Command> commands =
+                sent.entries().stream().map(BatchInput.Entry::command).toList();
         try {
-            WriteOptions options = WriteOptions.defaults().idempotencyKey(idempotencyKey());
-            CommitResult.Applied applied = KeyCalls.commit(() -> sent.client()
-                    .commit(
-                            sent.entries().stream()
-                                    .map(BatchInput.Entry::command)
-                                    .toList(),
-                            options));
-            for (int i = 0; i < commands.size(); i++) {
-                ItemLine line = ItemLine.of(commands.get(i), applied.items().get(i));
+            CommitResult.Applied applied = sent.client()
+                    .commit(commands, WriteOptions.defaults().idempotencyKey(idempotencyKey()))
+                    .orThrow();
+            for (int i = 0; i < entries.size(); i++) {
+                ItemLine line =
+                        ItemLine.of(entries.get(i).command(), applied.items().get(i));
                 out.print(line.text(), line.json());
             }
             return Optional.empty();
-        } catch (RequestFailedException failure) {
-            return Optional.of(failure);
+        } catch (QuorateException failure) {
+            return Optional.of(RequestFailedException.of(failure));
         }
     }
 }

@@ -3,35 +3,50 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Problem;
+import io.quorate.api.Revision;
 import io.quorate.api.json.ElementJson;
-import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Output;
+import io.quorate.client.ElementsResult;
 import io.quorate.client.ElementsResult.Page;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.Refusal;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.util.RawValue;
 
 /** Prints the elements of a Redis collection: a line for each element, or a JSON object for each page. */
 final class CollectionPrinter {
+    private static final int ELEMENTS_PER_PAGE = 10_000;
+
     private CollectionPrinter() {}
 
-    /** Prints the first page and those after it. Fails at the end if they do not all have the same revision. */
-    static void print(QuorateClient client, Bytes key, Page first, Output out) throws RequestFailedException {
-        Page page = first;
-        print(key, page, out);
-        while (page.cursor().isPresent() && !out.isClosed()) {
-            page = KeyCalls.elements(client, key, page.cursor());
+    /** Returns false if the key is no collection. Fails at the end if the pages do not all have the same revision. */
+    static boolean print(QuorateClient client, Bytes key, Output out) throws RequestFailedException {
+        Optional<String> cursor = Optional.empty();
+        Revision first = Revision.NONE;
+        Page page;
+        do {
+            ElementsResult result = client.elementsWithTtls(key, cursor, ELEMENTS_PER_PAGE);
+            if (cursor.isEmpty()
+                    && result instanceof ElementsResult.NotServed(Refusal why)
+                    && why.is(Problem.BAD_REQUEST)) {
+                return false;
+            }
+            page = result.orThrow().orElseThrow(() -> SingleKeyCommand.missing(key));
+            first = cursor.isEmpty() ? page.revision() : first;
             print(key, page, out);
-        }
-        if (!page.revision().equals(first.revision())) {
+            cursor = page.cursor();
+        } while (cursor.isPresent() && !out.isClosed());
+        if (!page.revision().equals(first)) {
             throw RequestFailedException.notApplied(
                     Problem.CONDITION_FAILED,
                     "The collection changed while it was being read, so elements may be missing or repeated.");
         }
+        return true;
     }
 
     private static void print(Bytes key, Page page, Output out) {

@@ -43,14 +43,12 @@ public final class DeletePrefixCommand extends RemoteCommand {
             throw CommandFailedException.usage("This deletes every key of one database that starts with '" + prefix
                     + "'. Add --yes to confirm; 'quorate scan --count' shows how many there are.");
         }
-        database.number();
         requireReachable();
         long deleted = 0;
         try (QuorateClient client = BulkClient.open(cluster, out::note)) {
-            QuorateClient selected = database.select(client, prefix);
             Optional<String> cursor = Optional.empty();
             do {
-                switch (selected.deletePrefix(Bytes.utf8(prefix), cursor)) {
+                switch (database.select(client).deletePrefix(Bytes.utf8(prefix), cursor)) {
                     case DeletePrefixResult.Deleted(long count, Optional<String> next) -> {
                         deleted += count;
                         cursor = next;

@@ -1,10 +1,10 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Command;
-import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.client.BatchItem;
 import io.quorate.client.BatchItemResult;
+import io.quorate.client.QuorateException;
 import io.quorate.client.ReadResult;
 import io.quorate.client.WriteResult;
 import io.quorate.client.transaction.CommitResult;
@@ -24,11 +24,14 @@ record ItemLine(String text, Map<String, Object> json, Optional<RequestFailedExc
     static ItemLine of(BatchItem item, BatchItemResult result) {
         try {
             return switch (result) {
-                case WriteResult write -> applied(item, KeyCalls.applied(write));
-                case ReadResult read -> found(item, KeyCalls.found(item.key(), read));
+                case WriteResult write -> applied(item, write.orThrow());
+                case ReadResult read ->
+                    read.orThrow()
+                            .map(found -> found(item, found))
+                            .orElseGet(() -> failed(item, SingleKeyCommand.missing(item.key())));
             };
-        } catch (RequestFailedException failure) {
-            return failed(item, failure);
+        } catch (QuorateException failure) {
+            return failed(item, RequestFailedException.of(failure));
         }
     }
 

@@ -4,6 +4,7 @@ import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateClientBuilder;
+import io.quorate.client.QuorateException;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
@@ -22,12 +23,7 @@ abstract class KeyClientCommand extends RemoteCommand {
     @Mixin
     DatabaseOption database = new DatabaseOption();
 
-    /** The key or prefix that the command names, if there is one. */
-    String name() {
-        return "";
-    }
-
-    /** Sends the requests with the client of the database, and prints the result. */
+    /** Sends the requests with the client of the database, and prints the result. It may throw what the client does. */
     abstract void run(QuorateClient client) throws CommandFailedException;
 
     /** Runs the command with a client that has the default settings. */
@@ -37,7 +33,7 @@ abstract class KeyClientCommand extends RemoteCommand {
                 builder.deadline(FILE_TIMEOUT.multipliedBy(2)).attemptTimeout(FILE_TIMEOUT);
             }
         })) {
-            run(database.select(client, name()));
+            run(database.select(client));
         }
     }
 
@@ -52,10 +48,14 @@ abstract class KeyClientCommand extends RemoteCommand {
     @Override
     protected void execute() throws CommandFailedException {
         try {
-            database.number();
             run();
         } catch (RequestFailedException failure) {
             throw worker.withAdvice(failure);
+        } catch (QuorateException failure) {
+            throw worker.withAdvice(RequestFailedException.of(failure));
+        } catch (IllegalArgumentException invalid) {
+            // The client rejects an argument that HTTP cannot express.
+            throw RequestFailedException.badRequest(String.valueOf(invalid.getMessage()));
         }
     }
 }

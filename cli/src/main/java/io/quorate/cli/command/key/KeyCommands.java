@@ -4,10 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.DatabaseOption;
-import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Terminal;
-import io.quorate.client.ElementsResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.ReadResult;
 import io.quorate.client.Refusal;
@@ -47,29 +45,17 @@ public final class KeyCommands {
         @Override
         void run(QuorateClient client) throws CommandFailedException {
             ReadResult result = client.get(keyBytes(), flags.options());
-            if (file == null && result instanceof ReadResult.NotServed(Refusal why) && why.is(Problem.BAD_REQUEST)) {
-                CollectionPrinter.print(client, keyBytes(), firstPage(client, why), out);
-            } else {
-                try {
-                    print(KeyCalls.found(keyBytes(), result));
-                } catch (RequestFailedException failure) {
-                    throw withHint(client, failure);
-                }
+            // A read of a collection is a bad request. If the key turns out not to hold one, that error stands.
+            boolean mayBeCollection =
+                    file == null && result instanceof ReadResult.NotServed(Refusal why) && why.is(Problem.BAD_REQUEST);
+            if (!mayBeCollection || !CollectionPrinter.print(client, keyBytes(), out)) {
+                print(result.orThrow().orElseThrow(() -> missing(client)));
             }
         }
 
         @Override
         boolean transfersFile() {
             return file != null;
-        }
-
-        /** A read of a collection is a bad request. If the key turns out not to hold one, that error stands. */
-        private ElementsResult.Page firstPage(QuorateClient client, Refusal ofRead) throws RequestFailedException {
-            try {
-                return KeyCalls.elements(client, keyBytes(), Optional.empty());
-            } catch (RequestFailedException failure) {
-                throw failure.exitCode() == ExitCode.USAGE ? RequestFailedException.notApplied(ofRead) : failure;
-            }
         }
 
         private void print(ReadResult.Found found) throws CommandFailedException {
@@ -134,14 +120,14 @@ public final class KeyCommands {
                 throw CommandFailedException.usage("Specify the prefix either as an argument or with --prefix.");
             }
             String prefix = prefixArgument != null ? prefixArgument : Objects.requireNonNullElse(prefixOption, "");
-            database.check(prefix, client::numbering);
             Optional<String> cursor = Optional.empty();
             do {
                 JsonNode page = page(client, prefix, cursor);
                 page.path(worker == null ? "items" : "keys").forEach(this::print);
                 page.path("hint")
                         .stringValueOpt()
-                        .ifPresent(hint -> out.note(hint.replaceFirst("db=0\\.$", "--db 0.")));
+                        .map(RequestFailedException::withOption)
+                        .ifPresent(out::note);
                 cursor = Optional.of(page.path("cursor").asString("")).filter(text -> !text.isEmpty());
             } while (cursor.isPresent() && !out.isClosed());
         }
@@ -160,7 +146,7 @@ public final class KeyCommands {
          * writes.
          */
         private JsonNode page(AdminClient client, String prefix, Optional<String> cursor)
-                throws CommandFailedException {
+                throws RequestFailedException {
             String query = "limit=" + PAGE + "&prefix=" + Urls.encode(prefix) + database.parameter()
                     + cursor.map(from -> "&cursor=" + Urls.encode(from)).orElse("");
             if (worker != null) {

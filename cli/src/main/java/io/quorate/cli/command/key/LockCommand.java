@@ -2,12 +2,13 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
-import io.quorate.cli.command.KeyCalls;
+import io.quorate.api.Problem;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.lock.Lease;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
+import io.quorate.transfer.admin.RequestFailedException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -68,15 +69,13 @@ public final class LockCommand extends KeyClientCommand {
     }
 
     @Override
-    String name() {
-        return name;
-    }
-
-    @Override
     void run(QuorateClient client) throws CommandFailedException {
         Duration timeToLive = ttl == null ? Lease.DEFAULT_TTL : duration("--ttl", ttl);
         Duration wait = timeout == null ? ChronoUnit.FOREVER.getDuration() : duration("--timeout", timeout);
-        try (Lease lease = KeyCalls.lock(client, name, timeToLive, wait)) {
+        try (Lease lease = client.lock(name, timeToLive)
+                .tryAcquire(wait)
+                .orElseThrow(() -> RequestFailedException.notApplied(
+                        Problem.CONDITION_FAILED, "Another client holds the lock " + name + "; nothing was run."))) {
             exitCode = new LockedProcess(lease, timeToLive).run(command);
         } catch (InterruptedException signal) {
             exitCode = ExitCode.FAILED;

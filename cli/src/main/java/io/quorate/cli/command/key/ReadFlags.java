@@ -34,11 +34,7 @@ final class ReadFlags {
     private @Nullable String minRevision;
 
     ReadOptions options() throws RequestFailedException {
-        try {
-            return new ReadOptions(consistency(), staleness(), minimum());
-        } catch (IllegalArgumentException e) {
-            throw RequestFailedException.badRequest(String.valueOf(e.getMessage()));
-        }
+        return new ReadOptions(consistency(), staleness(), minimum());
     }
 
     private Consistency consistency() throws RequestFailedException {

@@ -1,7 +1,6 @@
 package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
-import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.Terminal;
 import io.quorate.client.ListOptions;
@@ -62,11 +61,6 @@ public final class ScanCommand extends KeyClientCommand {
     private @Nullable String from;
 
     @Override
-    String name() {
-        return prefix;
-    }
-
-    @Override
     void run() throws CommandFailedException {
         if (limit != null && limit < 1) {
             throw CommandFailedException.usage("--limit must be at least 1.");
@@ -80,10 +74,9 @@ public final class ScanCommand extends KeyClientCommand {
         }
         try (QuorateClient counter = client(builder -> builder.deadline(COUNT_TIMEOUT));
                 QuorateClient probe = client(_ -> {})) {
-            QuorateClient selected = database.select(probe, prefix);
-            Thread reports = Thread.ofVirtual().start(() -> report(selected));
+            Thread reports = Thread.ofVirtual().start(() -> report(database.select(probe)));
             try {
-                long keys = KeyCalls.count(database.select(counter, prefix), Bytes.utf8(prefix));
+                long keys = database.select(counter).count(prefix).orThrow();
                 out.print(Long.toString(keys), Map.of("count", keys));
                 if (keys == 0) {
                     database.prefixHint(probe, prefix).ifPresent(out::note);

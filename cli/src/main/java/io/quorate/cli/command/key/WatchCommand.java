@@ -2,16 +2,12 @@ package io.quorate.cli.command.key;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
-import io.quorate.cli.command.DatabaseOption;
-import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.Refusal;
 import io.quorate.client.Watch;
 import io.quorate.client.WatchEndedException;
 import io.quorate.client.WatchEvent;
 import io.quorate.client.WatchOptions;
-import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.time.ZoneId;
 import java.util.List;
@@ -20,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,15 +26,9 @@ import picocli.CommandLine.Parameters;
             "Streams changes to the keys with a prefix, until Ctrl-C.",
             "On exit, it prints the position to resume from, so that no change is missed or repeated."
         })
-public final class WatchCommand extends RemoteCommand {
+public final class WatchCommand extends KeyClientCommand {
     /** How long shutdown waits for a line that is blocked on a full pipe. */
     private static final long PRINT_SECONDS = 1;
-
-    @Mixin
-    private WorkerOption worker = new WorkerOption();
-
-    @Mixin
-    private DatabaseOption database = new DatabaseOption();
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "The key prefix. Default: all keys.")
     private String prefix = "";
@@ -60,20 +49,17 @@ public final class WatchCommand extends RemoteCommand {
     private volatile @Nullable String position;
 
     @Override
-    protected void execute() throws CommandFailedException {
-
+    void run(QuorateClient client) throws RequestFailedException {
         WatchOptions options = new WatchOptions(Bytes.utf8(prefix), Optional.ofNullable(from), !withoutValues);
-        try (QuorateClient client = worker.client(cluster, _ -> {})) {
-            QuorateClient selected = database.select(client, prefix);
-            ShutdownHook end = ShutdownHook.graceful(this::stopOnSignal);
-            try (Watch watch = selected.watch(options)) {
-                print(watch, client);
+        try (ShutdownHook _ = ShutdownHook.graceful(this::stopOnSignal);
+                Watch watch = client.watch(options)) {
+            print(watch, client);
+            printPosition();
+        } catch (WatchEndedException ended) {
+            if (position != null && !ended.why().is(Problem.POSITION_GONE)) {
                 printPosition();
-            } catch (WatchEndedException ended) {
-                throw failure(ended);
-            } finally {
-                end.close();
             }
+            throw RequestFailedException.notApplied(ended.why());
         }
     }
 
@@ -120,13 +106,5 @@ public final class WatchCommand extends RemoteCommand {
             out.note("Position: " + reached);
             out.note("Continue with: " + ResumeCommandLine.of(args, reached));
         }
-    }
-
-    private RequestFailedException failure(WatchEndedException ended) {
-        Refusal why = ended.why();
-        if (position != null && !why.is(Problem.POSITION_GONE)) {
-            printPosition();
-        }
-        return worker.withAdvice(RequestFailedException.notApplied(why));
     }
 }

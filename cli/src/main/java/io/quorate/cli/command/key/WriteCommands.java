@@ -3,10 +3,13 @@ package io.quorate.cli.command.key;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Problem;
 import io.quorate.api.Value;
-import io.quorate.cli.command.KeyCalls;
 import io.quorate.cli.command.KeyText;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.Refusal;
+import io.quorate.client.WriteOptions;
+import io.quorate.client.WriteResult;
 import io.quorate.client.WriteResult.Applied;
 import io.quorate.client.WriteResult.Copies;
 import io.quorate.platform.failure.CommandFailedException;
@@ -30,11 +33,19 @@ public final class WriteCommands {
         WriteFlags flags = new WriteFlags();
 
         Applied write(QuorateClient client, Command command) throws RequestFailedException {
-            try {
-                return KeyCalls.write(client, command, flags.options());
-            } catch (RequestFailedException failure) {
-                throw withHint(client, failure);
+            WriteOptions options = flags.options();
+            WriteResult result = client.write(command, options);
+            if (result instanceof WriteResult.NotApplied(Refusal why) && why.is(Problem.KEY_NOT_FOUND)) {
+                throw missing(client);
             }
+            Applied applied = result.orThrow();
+            Copies copies = applied.copies().orElse(NOT_REPORTED);
+            if (copies.acks() < Math.min(options.acks(), copies.replicas())) {
+                throw RequestFailedException.tooFewAcks(
+                        "Written as revision %s, but only %d of %d replicas acknowledged it in time. Do not retry the write."
+                                .formatted(applied.revision(), copies.acks(), copies.replicas()));
+            }
+            return applied;
         }
 
         /** Prints the result, followed by the timeline if {@code --explain} was given. */

@@ -8,6 +8,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.client.WriteOptions;
 import io.quorate.transfer.admin.RequestFailedException;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
@@ -68,8 +69,10 @@ final class WriteFlags {
         return conditionFlags == null ? Condition.ALWAYS : conditionFlags.condition();
     }
 
+    /** Always has an idempotency key: a command writes only once, and a session would cost another round trip. */
     WriteOptions options() throws RequestFailedException {
-        return new WriteOptions(Optional.ofNullable(idempotencyKey), acks(), explain);
+        return new WriteOptions(
+                Optional.of(idempotencyKey == null ? UUID.randomUUID().toString() : idempotencyKey), acks(), explain);
     }
 
     private int acks() throws RequestFailedException {

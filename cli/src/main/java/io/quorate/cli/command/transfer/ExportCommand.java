@@ -5,7 +5,6 @@ import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.core.key.KeyPrefix;
-import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.FileFailure;
@@ -90,9 +89,6 @@ public final class ExportCommand extends RemoteCommand {
             throw CommandFailedException.usage("--prefix applies to one database, so it allows only one --db.");
         }
         Optional<Integer> only = Optional.of(mapping.firstSource()).filter(_ -> databases.size() == 1);
-        if (!Numbering.isValid(only.orElse(0))) {
-            throw CommandFailedException.usage("--db must name a database from 0 to 255.");
-        }
         String resumeHint = location.isStandardStream() ? "" : " Continue with --resume.";
         AtomicLong keys = new AtomicLong();
         Warnings warnings = new Warnings(out::note);
@@ -103,7 +99,7 @@ public final class ExportCommand extends RemoteCommand {
             new Exporter(source.keys(), source::redis, scope, target, meter.andThen(keys::set), warnings)
                     .run(source.identity().id(), resume);
             if (keys.get() == 0 && databases.isEmpty() && !prefix.isEmpty()) {
-                DatabaseOption.hint(source.keys().client(), prefix).ifPresent(out::note);
+                new DatabaseOption().prefixHint(source.keys().client(), prefix).ifPresent(out::note);
             }
         } catch (RequestFailedException | IOException e) {
             String reason = e instanceof IOException unwritable

@@ -128,13 +128,17 @@ public final class ImportCommand extends RemoteCommand {
     @Override
     protected void execute() throws CommandFailedException {
         validate();
+        DatabaseMapping given = DatabaseMapping.parse(location.redis().flatMap(RedisAddress::database), databases);
+        DatabaseMapping mapping =
+                location.redis().isPresent() && (asJson || !keyPrefix.isEmpty()) ? given.converted() : given;
         try (Cluster target = BulkClient.cluster(cluster, out::note)) {
-            run(input(), target);
+            run(input(mapping), mapping, target);
         }
     }
 
-    private void run(ImportInput input, Cluster target) throws CommandFailedException {
-        ImportOptions options = new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed, acceptsLoss);
+    private void run(ImportInput input, DatabaseMapping mapping, Cluster target) throws CommandFailedException {
+        ImportOptions options =
+                new ImportOptions(keyPrefix, onlyAbsent, dryRun, resume, skipMalformed, acceptsLoss, mapping);
         String resumeHint = input.path().isEmpty() || dryRun ? "" : " Continue with --resume.";
         Warnings warnings = new Warnings(out::note);
         Importer.Result result;
@@ -221,22 +225,17 @@ public final class ImportCommand extends RemoteCommand {
         return ignoresExtra;
     }
 
-    private ImportInput input() throws CommandFailedException {
+    private ImportInput input(DatabaseMapping mapping) throws CommandFailedException {
         Optional<RedisAddress> redis = location.redis();
         if (tls.needsTls() && redis.filter(RedisAddress::tls).isEmpty()) {
             throw CommandFailedException.usage("--redis-ca and --redis-cert require a rediss:// address.");
         }
         boolean hasKeyFiles = location.isDirectory() && !AppendOnlyFiles.hasManifest(location.path());
-        DatabaseMapping mapping = DatabaseMapping.parse(redis.flatMap(RedisAddress::database), databases);
-        boolean isConverted = asJson || !keyPrefix.isEmpty();
         if (redis.isPresent()) {
-            return ImportInput.server(tls.sockets(redis.get()), asJson, mapping, isConverted);
+            return ImportInput.server(tls.sockets(redis.get()), asJson, mapping);
         }
         FileFormats formats = new FileFormats(
-                new TextFormats(quotes, this::ignores),
-                mapping,
-                isConverted,
-                baseOnly ? LaterWrites.IGNORED : LaterWrites.UNKNOWN);
+                new TextFormats(quotes, this::ignores), baseOnly ? LaterWrites.IGNORED : LaterWrites.UNKNOWN);
         if (location.isStandardStream()) {
             return ImportInput.stream(System.in, formats);
         }
