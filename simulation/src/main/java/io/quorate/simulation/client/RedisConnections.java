@@ -187,7 +187,7 @@ final class RedisConnections {
             switch (response) {
                 case ClientReply.Executed(RedisOutcome.Done done) -> done(request, done);
                 case ClientReply.Written(Outcome.Applied _) ->
-                    acknowledged(request.log(), request.calls().getFirst(), request.start());
+                    acknowledged(request.log(), request.calls().getFirst(), response, request.start());
                 case ClientReply.Written(Outcome.ConditionFailed _) ->
                     withoutEffect.put(request.calls().getFirst(), request.log());
                 case ClientReply.Executed(RedisOutcome.NotServed _), ClientReply.Written(Outcome.NotApplied _) -> {
@@ -231,7 +231,7 @@ final class RedisConnections {
         private RedisLog.Step checkReply(Request request, RedisCall call, Reply reply, RedisLog.Step previous) {
             RedisLog log = request.log();
             String error = reply instanceof Reply.ErrorReply(String text) ? text : "";
-            boolean needsLevel = error.endsWith(Errors.LONG_KEY) || error.endsWith(Errors.NEW_NAME);
+            boolean needsLevel = error.contains(Errors.LONG_KEY) || error.contains(Errors.NEW_NAME);
             if (needsLevel || error.startsWith(Problem.DISK_FULL.redisError())) {
                 log.requireFaults(request.faultFree() && !(needsLevel && cluster.has(Feature.UPGRADE)), call, error);
                 withoutEffect.put(call, log);
@@ -246,7 +246,7 @@ final class RedisConnections {
                                 "%s returned %s, but no state after entry %d explains that"
                                         .formatted(call, reply, request.startIndex())));
             }
-            RedisLog.Step step = acknowledged(log, call, previous);
+            RedisLog.Step step = acknowledged(log, call, reply, previous);
             if (!actual.equals(step.reply())) {
                 throw log.violation(
                         Invariant.CONDITIONS_FOLLOW_THE_LOG,
@@ -257,9 +257,10 @@ final class RedisConnections {
         }
 
         /** Returns the step of an acknowledged write, which must come after {@code previous}. */
-        private RedisLog.Step acknowledged(RedisLog log, RedisCall call, RedisLog.Step previous) {
+        private RedisLog.Step acknowledged(RedisLog log, RedisCall call, Object reply, RedisLog.Step previous) {
             RedisLog.Step step = log.stepOf(call)
-                    .orElseThrow(() -> log.violation(Invariant.ACKNOWLEDGED_IS_COMMITTED, call + " is not committed"));
+                    .orElseThrow(() -> log.violation(
+                            Invariant.ACKNOWLEDGED_IS_COMMITTED, call + " is not committed, but returned " + reply));
             if (step.number() <= previous.number()) {
                 throw log.violation(Invariant.LINEARIZABLE, call + " ran before an earlier call");
             }
