@@ -50,12 +50,19 @@ final class RequestCommands {
         return keys.stream().filter(Key::isKey).toList();
     }
 
-    /** Returns the name of the first Redis command, or else {@code read} or {@code write}. */
+    /** Whether the cluster has sent a request for its own purposes. */
+    static boolean isMaintenance(ClientRequest request) {
+        return request instanceof ClientRequest.Redis(RedisBatch batch)
+                && InternalCommands.isMaintenance(batch.atomicCommands().getFirst());
+    }
+
+    /** Returns the name of the first Redis command if a client can call it, or else {@code read} or {@code write}. */
     static String name(ClientRequest request) {
         if (request instanceof ClientRequest.Redis(RedisBatch batch)) {
-            return batch.atomicCommands().getFirst().isTransaction()
+            String name = batch.atomicCommands().getFirst().isTransaction()
                     ? "EXEC"
                     : InternalCommands.unwrap(batch.command()).keyword(0);
+            return !name.startsWith("QUORATE.") ? name : batch.writes() ? "write" : "read";
         }
         return request instanceof ClientRequest.Read ? "read" : "write";
     }

@@ -64,7 +64,7 @@ public final class SlowRequests {
 
     public void add(ClientRequest request, int partition, Timing timing, Now now) {
         int commands = RequestCommands.count(request);
-        if (commands == 0) {
+        if (commands == 0 || RequestCommands.isMaintenance(request)) {
             return;
         }
         if (now.monotonicNanos() >= windowEndNanos) {

@@ -7,10 +7,12 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.ReadRequest;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.key.Database;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
+import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.redis.LeaderCommands;
 import java.util.Collections;
@@ -87,5 +89,16 @@ final class HotKeysTest {
 
         assertThat(FrequentItems.rates(items, new FrequentItems<>(), 1, Integer.MAX_VALUE))
                 .hasSizeBetween(1, FrequentItems.MAX_ITEMS);
+    }
+
+    @Test
+    void slowRequestsShowNoInternalCommand() {
+        var slow = new SlowRequests(LeaderCommands.ENGINE);
+        for (String name : List.of(InternalCommands.UNMARK, InternalCommands.UPLOAD, "PING")) {
+            var batch = RedisBatch.of(0, 1, true, List.of(new Arguments(List.of(Bytes.utf8(name), Bytes.utf8("k")))));
+            slow.add(new ClientRequest.Redis(batch), 0, new SlowRequests.Timing(0, 0, 1, "w1"), new Now(0, 0));
+        }
+
+        assertThat(slow.recent(0)).map(SlowRequests.Request::operation).containsExactlyInAnyOrder("write", "PING");
     }
 }
