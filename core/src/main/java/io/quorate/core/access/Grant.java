@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record Grant(Kind kind, String prefix) {
     public static final int MAX_PREFIX_BYTES = 4_096;
 
-    private static final Bytes FUNCTIONS = InternalRecord.FUNCTIONS.in(Database.SHARDED);
+    static final Bytes FUNCTIONS = InternalRecord.FUNCTIONS.in(Database.SHARDED);
 
     public enum Kind {
         /** Reading, listing, counting and watching keys. */

@@ -5,7 +5,6 @@ import io.quorate.api.Command;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Grant.Kind;
 import io.quorate.core.key.Database;
-import io.quorate.core.key.InternalRecord;
 import io.quorate.core.key.KeyPrefix;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,6 +22,8 @@ public final class Permissions {
     private final List<KeyPrefix> canRead;
     private final List<KeyPrefix> canWrite;
     private final boolean writesAll;
+    private final boolean readsFunctions;
+    private final boolean writesFunctions;
     private final boolean monitor;
     private final boolean admin;
     private final List<RedisRules> redisRules;
@@ -31,6 +32,8 @@ public final class Permissions {
         this.canRead = prefixes(grants, Kind.READ);
         this.canWrite = prefixes(grants, Kind.WRITE);
         this.writesAll = canWrite.contains(KeyPrefix.ALL);
+        this.readsFunctions = hasFunctions(grants, Kind.READ);
+        this.writesFunctions = hasFunctions(grants, Kind.WRITE);
         this.monitor = !prefixes(grants, Kind.MONITOR).isEmpty();
         this.admin = !prefixes(grants, Kind.ADMIN).isEmpty();
         this.redisRules = grants.stream()
@@ -41,13 +44,26 @@ public final class Permissions {
 
     private static List<KeyPrefix> prefixes(List<Grant> grants, Kind kind) {
         return grants.stream()
-                .filter(grant -> grant.kind() == kind)
+                .filter(grant -> grant.kind() == kind && !grant.namesFunctions())
                 .map(grant -> KeyPrefix.decode(Bytes.utf8(grant.prefix())))
                 .toList();
     }
 
+    /** All databases share the functions, so they are no part of the sharded one, which stores them. */
+    private static boolean hasFunctions(List<Grant> grants, Kind kind) {
+        return grants.stream()
+                .anyMatch(grant -> grant.kind() == kind
+                        && grant.keys().covers(Grant.FUNCTIONS)
+                        && !grant.keys().equals(SHARDED));
+    }
+
     public boolean allowsAnything() {
-        return !canWrite.isEmpty() || !canRead.isEmpty() || monitor || admin || isRedisOnly();
+        return !canWrite.isEmpty()
+                || !canRead.isEmpty()
+                || canRead(Grant.FUNCTIONS)
+                || monitor
+                || admin
+                || isRedisOnly();
     }
 
     /** Whether the caller is limited to some Redis commands. It may then not use HTTP, which has other operations. */
@@ -102,12 +118,12 @@ public final class Permissions {
 
     /** Whether all keys with this stored prefix may be read, in its database. A stored key is a prefix too. */
     public boolean canRead(Bytes prefix) {
-        return canWrite(prefix) || matchesAny(prefix, canRead);
+        return canWrite(prefix) || (prefix.equals(Grant.FUNCTIONS) ? readsFunctions : matchesAny(prefix, canRead));
     }
 
     /** Whether they may be written. */
     public boolean canWrite(Bytes prefix) {
-        return writesAll || matchesAny(prefix, canWrite);
+        return writesAll || (prefix.equals(Grant.FUNCTIONS) ? writesFunctions : matchesAny(prefix, canWrite));
     }
 
     /** Whether every key that a command in this database can name may be written. Workers name any in the sharded one. */
@@ -155,10 +171,9 @@ public final class Permissions {
         return admin && !isRedisOnly();
     }
 
-    /** All databases share the functions, so they are no part of the sharded one, which stores them. */
     private static boolean matchesAny(Bytes prefix, List<KeyPrefix> granted) {
         for (KeyPrefix each : granted) {
-            if (each.covers(prefix) && !(each.equals(SHARDED) && InternalRecord.FUNCTIONS.is(prefix))) {
+            if (each.covers(prefix)) {
                 return true;
             }
         }

@@ -160,6 +160,21 @@ class GrantSyntaxTest {
     }
 
     @Test
+    void aGrantForTheFunctionsCoversNoKeyAndNoChannel() {
+        Permissions permissions = new Permissions(List.of(written("write-functions")));
+
+        assertThat(permissions.allowsAnything()).isTrue();
+        assertThat(permissions.canWrite(FUNCTIONS)).isTrue();
+        assertThat(permissions.canRead(Database.SHARDED.stored(FUNCTIONS))).isFalse();
+        assertThat(permissions.canRead(Bytes.utf8(FUNCTIONS + "-list"))).isFalse();
+        assertThat(permissions.canRead(KeyPrefix.of(Database.SHARDED, FUNCTIONS)))
+                .isFalse();
+        assertThat(permissions.canSubscribe(FUNCTIONS)).isFalse();
+        assertThat(new Permissions(List.of(written("read-functions"))).canWrite(FUNCTIONS))
+                .isFalse();
+    }
+
+    @Test
     void aRequestIsAuthorizedAndAuditedInTheDatabaseOfEachKey() {
         var write = new ClientRequest.Write(new WriteRequest(
                 Stream.of("%16}a", "%16}b", "c")
