@@ -143,6 +143,19 @@ class LoopsScenarioTest {
     }
 
     @Test
+    void aLoopWhoseFirstHeartbeatsAreLateGetsItsShare() {
+        start("w1", 1);
+        start("w2", 1);
+        run(20_000);
+        cluster.add("w3").clockAheadMillis = -2_000;
+        start("w3", 2);
+        run(1_000);
+        cluster.worker("w3").clockAheadMillis = 0;
+        run(20_000);
+        assertThat(loads("w3")).containsExactly(4, 4);
+    }
+
+    @Test
     void noReplicaIsRemovedThatTheWriteQuorumNeeds() {
         create(1, 1, 1);
         cluster.configure(Optional.empty(), Optional.of(3));

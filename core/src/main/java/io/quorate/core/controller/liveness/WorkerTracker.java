@@ -239,7 +239,7 @@ public final class WorkerTracker {
         return condition == Condition.DOWN;
     }
 
-    boolean skewed() {
+    public boolean skewed() {
         return Math.abs(skewMillis) > MAX_CLOCK_SKEW_MILLIS;
     }
 

@@ -196,9 +196,19 @@ public final class Replacement {
     }
 
     private Predicate<RegisteredWorker> vacantFor(PartitionState partition) {
-        // Until a loop has reported, it excludes the others of its process, and would get all replicas itself.
-        return worker -> !workers.siblingMayHold(worker.id(), partition)
-                && (workers.siblings(worker.id()).isEmpty() || workers.is(worker.id(), loop -> loop.fullReport));
+        return worker -> !workers.siblingMayHold(worker.id(), partition) && areLoopsReady(worker.id());
+    }
+
+    /**
+     * Otherwise one loop of a process would get all its replicas. A loop that has not reported excludes the others, and
+     * one whose heartbeat was late seems to have a wrong clock.
+     */
+    private boolean areLoopsReady(String worker) {
+        List<String> siblings = workers.siblings(worker);
+        return siblings.isEmpty()
+                || (workers.is(worker, loop -> loop.fullReport)
+                        && siblings.stream()
+                                .noneMatch(sibling -> workers.is(sibling, loop -> loop.up() && loop.skewed())));
     }
 
     private void proceed(PartitionState partition, PartitionTracker tracker, Now now, MetadataBatch batch) {
