@@ -4,7 +4,10 @@ import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Declarations;
 import io.quorate.core.access.Grant;
+import io.quorate.core.key.Numbering;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A user that the configuration of a node defines, as a line of a Redis ACL does.
@@ -12,14 +15,34 @@ import java.util.List;
  * @param digests the SHA-256 digests of its passwords in lowercase hex, as from {@link Secrets#digest}. Without any, the
  *     user is disabled, unless it accepts any password.
  * @param acceptsAnyPassword Redis's {@code nopass}. Anonymous clients act as the user {@code default} if it has this.
+ * @param grantsIn present if the grants depend on the numbers of the databases, which the configuration can only assume
  */
-public record DeclaredUser(String name, List<String> digests, boolean acceptsAnyPassword, List<Grant> grants) {
+public record DeclaredUser(
+        String name,
+        List<String> digests,
+        boolean acceptsAnyPassword,
+        List<Grant> grants,
+        Optional<Function<Numbering, List<Grant>>> grantsIn) {
     /** The maximum number of passwords of a user. */
     public static final int MAX_PASSWORDS = 8;
 
     public DeclaredUser {
         digests = digests.stream().distinct().toList();
         grants = List.copyOf(grants);
+    }
+
+    public DeclaredUser(String name, List<String> digests, boolean acceptsAnyPassword, List<Grant> grants) {
+        this(name, digests, acceptsAnyPassword, grants, Optional.empty());
+    }
+
+    /** Returns the user in a cluster with this numbering. */
+    public DeclaredUser in(Numbering numbering) {
+        return new DeclaredUser(
+                name,
+                digests,
+                acceptsAnyPassword,
+                grantsIn.map(rules -> rules.apply(numbering)).orElse(grants),
+                grantsIn);
     }
 
     /** The user {@code default} with full access, as Redis's {@code requirepass} defines it. */

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Declarations;
 import io.quorate.core.controller.state.DeclarationV1;
+import io.quorate.core.key.Numbering;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.NodeAccess;
 import io.quorate.node.directory.NodeState;
@@ -13,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,7 @@ import org.slf4j.LoggerFactory;
 final class DeclaredUsers {
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredUsers.class);
     private static final long RETRY_MILLIS = 100;
+    private static final long POLL_MILLIS = 5;
 
     /** How long the rules that the controller has committed may take to reach this node. */
     private static final long ARRIVAL_MILLIS = 2_000;
@@ -53,10 +56,16 @@ final class DeclaredUsers {
                         DeclarationV1.decode(Bytes.wrap(Base64.getDecoder().decode(fields.get("declaration")))));
     }
 
-    /** Blocks until the node is settled, or the thread is interrupted. */
-    void apply(Sender sender) throws InterruptedException {
-        AccessRules own = DeclaredUser.declaration(users, earlier.orElse(Declarations.EMPTY));
-        boolean hasChanged = earlier.isPresent() && !earlier.get().equals(own);
+    /**
+     * Blocks until the node is settled, or the thread is interrupted.
+     *
+     * @param numbering that of the cluster, once the node's worker knows it
+     */
+    void apply(Supplier<Optional<Numbering>> numbering, Sender sender) throws InterruptedException {
+        AccessRules configured = DeclaredUser.declaration(users, earlier.orElse(Declarations.EMPTY));
+        boolean hasChanged = earlier.isPresent() && !earlier.get().equals(configured);
+        List<DeclaredUser> actual = inCluster(numbering, hasChanged || earlier.isEmpty());
+        AccessRules own = actual.equals(users) ? configured : DeclaredUser.declaration(actual, configured);
         Optional<AccessRules> latest = Optional.empty();
         while (latest.isEmpty()) {
             latest = access.awaitNewer(-1, ARRIVAL_MILLIS);
@@ -66,12 +75,13 @@ final class DeclaredUsers {
         for (int attempts = 1; ; attempts++) {
             if (!wanted(rules, own).equals(rules) && comparedVersion != rules.version()) {
                 // The cluster may have the same passwords with other salts.
-                own = DeclaredUser.declaration(users, rules.withUsersOf(own));
+                own = DeclaredUser.declaration(actual, rules.withUsersOf(own));
                 comparedVersion = rules.version();
             }
             AccessRules wanted = wanted(rules, own);
             if (wanted.equals(rules) || !overrides(rules, wanted, hasChanged)) {
-                finish(rules, own, wanted.equals(rules));
+                AccessRules recorded = actual.equals(users) ? own : DeclaredUser.declaration(users, own);
+                finish(rules, recorded, wanted.equals(rules));
                 return;
             }
             Optional<String> refusal = sender.send(change(own).succeeding(rules));
@@ -83,6 +93,20 @@ final class DeclaredUsers {
             rules = access.awaitNewer(rules.version(), refusal.isPresent() ? RETRY_MILLIS : ARRIVAL_MILLIS)
                     .orElseThrow();
         }
+    }
+
+    /** An unchanged configuration waits only briefly, so that its users can reach a cluster without an active controller. */
+    private List<DeclaredUser> inCluster(Supplier<Optional<Numbering>> numbering, boolean isNew)
+            throws InterruptedException {
+        boolean isNeeded = users.stream().anyMatch(user -> user.grantsIn().isPresent());
+        for (long waited = 0; isNeeded && (isNew || waited < ARRIVAL_MILLIS); waited += POLL_MILLIS) {
+            Optional<Numbering> known = numbering.get();
+            if (known.isPresent()) {
+                return users.stream().map(user -> user.in(known.get())).toList();
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+        return users;
     }
 
     private AccessRules change(AccessRules own) {

@@ -58,7 +58,7 @@ final class SecurityTasks {
     void start(WorkerQueries worker, Supplier<List<String>> controllers, Consumer<String> onRefused) {
         users.ifPresent(declared -> threads.add(Thread.ofVirtual().name("users").start(() -> {
             try {
-                declared.apply(declaration -> declare(worker, declaration, controllers.get()));
+                declared.apply(worker::numbering, declaration -> declare(worker, declaration, controllers.get()));
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

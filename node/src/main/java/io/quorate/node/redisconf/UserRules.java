@@ -3,7 +3,7 @@ package io.quorate.node.redisconf;
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Grant.Kind;
-import io.quorate.core.key.Database;
+import io.quorate.core.key.Numbering;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.Secrets;
 import io.quorate.node.config.InvalidSettingsException;
@@ -12,7 +12,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Translates the rules of one ACL user. Each {@link Selector} becomes a {@code redis:} grant, unless the user may do
@@ -21,7 +24,15 @@ import java.util.Set;
 final class UserRules {
     /** What all users of a configuration share. The roles are Valkey's, by name. */
     record Context(
-            boolean hasAllChannels, boolean hasCertificates, List<Database> databases, Map<String, Line> roles) {}
+            boolean hasAllChannels,
+            boolean hasCertificates,
+            Numbering numbering,
+            int databases,
+            Map<String, Line> roles) {
+        Context with(Numbering other) {
+            return new Context(hasAllChannels, hasCertificates, other, databases, roles);
+        }
+    }
 
     private static final List<String> ADMIN_COMMANDS = List.of(
             "ACL DRYRUN",
@@ -103,7 +114,25 @@ final class UserRules {
             }
             user.selectors.addAll(new UserRules(definition, context).selectors);
         }
-        return new DeclaredUser(name, List.copyOf(user.digests), user.acceptsAnyPassword, user.grants());
+        List<Grant> grants = user.grants();
+        return new DeclaredUser(
+                name,
+                List.copyOf(user.digests),
+                user.acceptsAnyPassword,
+                grants,
+                grants.equals(AccessRules.ALL_GRANTS)
+                        ? Optional.empty()
+                        : Optional.of(actual -> grants(line, context.with(actual))));
+    }
+
+    /** The rules have been checked, but other numbers may make them too long. */
+    private static List<Grant> grants(Line line, Context context) {
+        try {
+            return translate(line, context).grants();
+        } catch (InvalidSettingsException tooLong) {
+            LoggerFactory.getLogger(UserRules.class).error("{} The user has no permissions.", tooLong.getMessage());
+            return List.of();
+        }
     }
 
     private void reset() {
@@ -115,7 +144,12 @@ final class UserRules {
     }
 
     private Selector addSelector() {
-        selectors.add(new Selector(line, context.hasAllChannels(), context.databases()));
+        selectors.add(new Selector(
+                line,
+                context.hasAllChannels(),
+                IntStream.range(0, context.databases())
+                        .mapToObj(context.numbering()::database)
+                        .toList()));
         return selectors.getLast();
     }
 

@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Collects the users of a configuration, from its {@code user} lines or its {@code aclfile}, and {@code requirepass}. */
 final class Users {
@@ -41,7 +40,9 @@ final class Users {
         var context = new UserRules.Context(
                 hasAllChannels,
                 config.text(Directive.TLS_AUTH_CLIENTS_USER, "off").equalsIgnoreCase("cn"),
-                databases(config, settings),
+                new Numbering(settings.givenNumber(Setting.REDIS_DATABASE)
+                        .orElse(RedisConfig.NONE.withProfile(true).database())),
+                Math.min(config.number(Directive.DATABASES, REDIS_DATABASES, 1, Integer.MAX_VALUE), Database.COUNT),
                 roles);
         Map<String, DeclaredUser> users = new LinkedHashMap<>();
         for (Line line : lines.stream().filter(each -> !isRole(each)).toList()) {
@@ -55,7 +56,8 @@ final class Users {
         // Redis lets 'nopass' override requirepass, but nobody who sets a password wants that.
         if (password.isPresent() && implied.acceptsAnyPassword()) {
             List<String> digests = List.of(Secrets.digest(password.get().value()));
-            users.put(DEFAULT_USER, new DeclaredUser(DEFAULT_USER, digests, false, implied.grants()));
+            users.put(
+                    DEFAULT_USER, new DeclaredUser(DEFAULT_USER, digests, false, implied.grants(), implied.grantsIn()));
         }
         if (hasOwnPassword(settings)) {
             DeclaredUser declared = users.remove(DEFAULT_USER);
@@ -75,16 +77,6 @@ final class Users {
 
     private static boolean isRole(Line line) {
         return line.name().equals(Directive.ROLE.text());
-    }
-
-    /** Returns the databases of the configuration, by number. */
-    private static List<Database> databases(RedisConf config, Settings settings) throws InvalidSettingsException {
-        Numbering numbering = new Numbering(settings.givenNumber(Setting.REDIS_DATABASE)
-                .orElse(RedisConfig.NONE.withProfile(true).database()));
-        return IntStream.range(0, config.number(Directive.DATABASES, REDIS_DATABASES, 1, Integer.MAX_VALUE))
-                .limit(Database.COUNT)
-                .mapToObj(numbering::database)
-                .toList();
     }
 
     private static List<Line> lines(RedisConf config) throws InvalidSettingsException {

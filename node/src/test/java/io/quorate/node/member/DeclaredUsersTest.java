@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Declarations;
+import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
+import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.NodeAccess;
 import io.quorate.node.access.Secrets;
@@ -12,6 +15,7 @@ import io.quorate.node.directory.TestDirectories;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,15 +33,16 @@ class DeclaredUsersTest {
     private void start(String node, DeclaredUser... users) throws Exception {
         NodeAccess access = new NodeAccess();
         access.observe(cluster);
-        new DeclaredUsers(List.of(users), TestDirectories.state(root.resolve(node)), access).apply(declaration -> {
-            if (refusals-- > 0) {
-                return Optional.of("No controller is active.");
-            }
-            assertThat(declaration.version()).isEqualTo(cluster.version() + 1);
-            cluster = Declarations.apply(cluster, declaration).succeeding(cluster);
-            access.observe(cluster);
-            return Optional.empty();
-        });
+        new DeclaredUsers(List.of(users), TestDirectories.state(root.resolve(node)), access)
+                .apply(() -> Optional.of(new Numbering(5)), declaration -> {
+                    if (refusals-- > 0) {
+                        return Optional.of("No controller is active.");
+                    }
+                    assertThat(declaration.version()).isEqualTo(cluster.version() + 1);
+                    cluster = Declarations.apply(cluster, declaration).succeeding(cluster);
+                    access.observe(cluster);
+                    return Optional.empty();
+                });
     }
 
     private void assertPassword(String password) {
@@ -69,6 +74,22 @@ class DeclaredUsersTest {
         start("b");
         start("b", NEW);
 
+        assertPassword("new");
+    }
+
+    @Test
+    void grantsFollowTheNumberingOfTheClusterWhichIsNoChangeOfTheConfiguration() throws Exception {
+        Function<Numbering, List<Grant>> grants =
+                numbering -> List.of(Grant.of(Grant.Kind.READ, KeyPrefix.of(numbering.database(0))));
+        var ann = new DeclaredUser("ann", List.of(), true, grants.apply(new Numbering(16)), Optional.of(grants));
+        start("a", OLD, ann);
+        assertThat(cluster.roles().values())
+                .contains(grants.apply(new Numbering(5)))
+                .doesNotContain(ann.grants());
+
+        start("b", OLD, ann);
+        start("a", NEW, ann);
+        start("b", OLD, ann);
         assertPassword("new");
     }
 

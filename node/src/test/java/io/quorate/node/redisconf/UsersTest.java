@@ -29,6 +29,16 @@ class UsersTest {
     }
 
     @Test
+    void rulesAreTranslatedAgainForAnotherShardedDatabase() throws Exception {
+        Numbering actual = new Numbering(1);
+        DeclaredUser user = users("databases 3; user app on ~a* +get").getLast().in(actual);
+
+        assertThat(GrantSyntax.texts(user.grants(), actual))
+                .filteredOn(text -> text.startsWith("write"))
+                .containsExactly("write-db:0:a", "write-db:2:a");
+    }
+
+    @Test
     void rulesReachTheShardedDatabaseOnlyIfTheyNameIt() throws Exception {
         assertThat(text(users("databases 18; user app on ~a* +get").getLast().grants()))
                 .contains("write-db:15:a, write-db:17:a")

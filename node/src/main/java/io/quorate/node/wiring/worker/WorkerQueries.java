@@ -1,6 +1,7 @@
 package io.quorate.node.wiring.worker;
 
 import io.quorate.core.cluster.RedisConfig;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.node.config.MemberConfig;
 import io.quorate.node.wiring.Supervisor;
@@ -66,6 +67,14 @@ public final class WorkerQueries {
     /** Returns the Redis settings that the worker knows; empty if it is not running. */
     public Optional<RedisConfig> redisConfig() {
         return loops.getFirst().instance().map(node -> node.service.redisConfig());
+    }
+
+    /** Returns empty until the worker has heard from the active controller. */
+    public Optional<Numbering> numbering() {
+        return loops.getFirst()
+                .instance()
+                .filter(node -> node.service.knowsRedisConfig())
+                .map(node -> node.service.numbering());
     }
 
     /** Counts the databases of a cluster that has only this worker, with all acknowledged writes; empty if that is not possible now. */
