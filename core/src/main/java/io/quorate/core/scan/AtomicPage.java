@@ -4,18 +4,18 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ScanOutcome;
-import io.quorate.api.ScanRequest;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.transaction.TransactionReply;
 import io.quorate.core.transaction.TransactionRequest;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,49 +86,55 @@ public final class AtomicPage {
     }
 
     private void scan(MergedScan scan, boolean avoidsTransactions, Runnable then) {
-        for (ScanRequest request : scan.nextRequests()) {
-            host.send(new ClientRequest.Scan(request, avoidsTransactions), reply -> {
-                if (!scan.isFinished()) {
-                    scan.onReply(
-                            request.partition(),
-                            host.isAbandoned() ? ABANDONED : ((ClientReply.Scanned) reply).outcome());
-                    if (scan.isFinished()) {
-                        then.run();
-                    } else {
-                        scan(scan, avoidsTransactions, then);
-                    }
-                }
-            });
-        }
+        scan.run(
+                (request, answer) -> host.send(
+                        new ClientRequest.Scan(request, avoidsTransactions),
+                        reply -> answer.accept(
+                                host.isAbandoned() ? ABANDONED : ((ClientReply.Scanned) reply).outcome())),
+                then);
     }
 
     private void pause() {
-        Map<Integer, TransactionRequest> requests = new TreeMap<>();
-        IntStream.range(0, partitioning.partitions())
-                .forEach(partition -> requests.put(partition, new TransactionRequest.Pause(prefix)));
-        new Round(requests, replies -> {
+        Map<Integer, TransactionReply> replies = new TreeMap<>();
+        sendToEach(
+                IntStream.range(0, partitioning.partitions()).boxed(),
+                _ -> new TransactionRequest.Pause(prefix),
+                replies,
+                () -> {
                     MergedScan scan = scans.get();
                     if (replies.values().stream().allMatch(TransactionReply.Paused.class::isInstance)) {
                         scan(scan, false, () -> resume(replies, scan));
                     } else {
                         resume(replies, scan);
                     }
-                })
-                .send();
+                });
     }
 
-    private void resume(Map<Integer, TransactionReply> pauses, MergedScan scan) {
-        Map<Integer, TransactionRequest> requests = new TreeMap<>();
-        pauses.forEach((partition, reply) -> {
-            if (reply instanceof TransactionReply.Paused pause) {
-                requests.put(partition, new TransactionRequest.Resume(pause));
-            }
-        });
-        new Round(requests, replies -> {
-                    pauses.putAll(replies);
-                    finish(pauses.values(), scan);
-                })
-                .send();
+    private void resume(Map<Integer, TransactionReply> replies, MergedScan scan) {
+        sendToEach(
+                replies.keySet().stream()
+                        .filter(partition -> replies.get(partition) instanceof TransactionReply.Paused),
+                partition -> new TransactionRequest.Resume(
+                        (TransactionReply.Paused) Objects.requireNonNull(replies.get(partition))),
+                replies,
+                () -> finish(replies.values(), scan));
+    }
+
+    /** @param replies receives the reply of each partition */
+    private void sendToEach(
+            Stream<Integer> partitions,
+            IntFunction<TransactionRequest> request,
+            Map<Integer, TransactionReply> replies,
+            Runnable then) {
+        FanOut.run(
+                partitions,
+                MAX_IN_FLIGHT,
+                (partition, done) ->
+                        host.send(new ClientRequest.Step(partition, RoundId.NONE, request.apply(partition)), reply -> {
+                            replies.put(partition, ((ClientReply.Stepped) reply).reply());
+                            done.run();
+                        }),
+                then);
     }
 
     private void finish(Collection<TransactionReply> replies, MergedScan scan) {
@@ -152,34 +158,6 @@ public final class AtomicPage {
                                     Problem.OVERLOADED,
                                     "transactions on the listed keys could not be paused for long enough; retry, or lower the limit")));
             callback.accept(failed);
-        }
-    }
-
-    /** Sends one request to each of some partitions. */
-    private final class Round {
-        private final Iterator<Map.Entry<Integer, TransactionRequest>> unsent;
-        private final Consumer<Map<Integer, TransactionReply>> then;
-        private final Map<Integer, TransactionReply> replies = new TreeMap<>();
-        private int inFlight;
-
-        Round(Map<Integer, TransactionRequest> requests, Consumer<Map<Integer, TransactionReply>> then) {
-            this.unsent = requests.entrySet().iterator();
-            this.then = then;
-        }
-
-        void send() {
-            while (unsent.hasNext() && inFlight < MAX_IN_FLIGHT) {
-                Map.Entry<Integer, TransactionRequest> next = unsent.next();
-                inFlight++;
-                host.send(new ClientRequest.Step(next.getKey(), RoundId.NONE, next.getValue()), reply -> {
-                    inFlight--;
-                    replies.put(next.getKey(), ((ClientReply.Stepped) reply).reply());
-                    send();
-                });
-            }
-            if (inFlight == 0) {
-                then.accept(replies);
-            }
         }
     }
 }

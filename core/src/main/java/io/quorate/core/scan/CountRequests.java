@@ -5,7 +5,6 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.KeyCounts;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -15,50 +14,28 @@ import java.util.function.Consumer;
 public final class CountRequests {
     private static final int MAX_IN_FLIGHT = 64;
 
-    private final Iterator<ClientRequest.Count> unsent;
-    private final BiConsumer<ClientRequest, Consumer<ClientReply>> send;
-    private final Consumer<CountRequests> onEnd;
     private final List<KeyCounts> counts = new ArrayList<>();
-
-    private int inFlight;
     private boolean isKnown = true;
-    private boolean isSending;
     private Optional<ScanOutcome.NotServed> failure = Optional.empty();
 
-    private CountRequests(
-            List<ClientRequest.Count> requests,
-            BiConsumer<ClientRequest, Consumer<ClientReply>> send,
-            Consumer<CountRequests> onEnd) {
-        this.unsent = requests.iterator();
-        this.send = send;
-        this.onEnd = onEnd;
-    }
+    private CountRequests() {}
 
     public static void send(
             List<ClientRequest.Count> requests,
             BiConsumer<ClientRequest, Consumer<ClientReply>> send,
             Consumer<CountRequests> onEnd) {
-        new CountRequests(requests, send, onEnd).advance();
+        var replies = new CountRequests();
+        FanOut.run(
+                requests.stream().takeWhile(_ -> replies.isKnown),
+                MAX_IN_FLIGHT,
+                (request, done) -> send.accept(request, reply -> {
+                    replies.add(reply);
+                    done.run();
+                }),
+                () -> onEnd.accept(replies));
     }
 
-    /** A reply may arrive during the send, and must not recurse once for each partition. */
-    private void advance() {
-        if (isSending) {
-            return;
-        }
-        isSending = true;
-        while (isKnown && inFlight < MAX_IN_FLIGHT && unsent.hasNext()) {
-            inFlight++;
-            send.accept(unsent.next(), this::onReply);
-        }
-        isSending = false;
-        if (inFlight == 0) {
-            onEnd.accept(this);
-        }
-    }
-
-    private void onReply(ClientReply reply) {
-        inFlight--;
+    private void add(ClientReply reply) {
         if (reply instanceof ClientReply.Counted counted && counted.counts().isPresent()) {
             counts.addAll(counted.counts().get());
         } else {
@@ -67,7 +44,6 @@ public final class CountRequests {
         if (reply instanceof ClientReply.Scanned(ScanOutcome.NotServed notServed)) {
             failure = Optional.of(notServed);
         }
-        advance();
     }
 
     /** Returns the counts of all partitions; empty after a failure, or if only a scan can tell. */

@@ -6,6 +6,8 @@ import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Combines scans of single partitions into one result. Not thread-safe. */
@@ -23,4 +25,20 @@ public interface PartitionScans {
 
     /** Whether the scan has completed or failed. It then makes no more requests and ignores further replies. */
     boolean isFinished();
+
+    /** Sends requests until the scan is finished. */
+    default void run(BiConsumer<ScanRequest, Consumer<ScanOutcome>> send, Runnable onEnd) {
+        for (ScanRequest request : nextRequests()) {
+            send.accept(request, outcome -> {
+                if (!isFinished()) {
+                    onReply(request.partition(), outcome);
+                    if (isFinished()) {
+                        onEnd.run();
+                    } else {
+                        run(send, onEnd);
+                    }
+                }
+            });
+        }
+    }
 }

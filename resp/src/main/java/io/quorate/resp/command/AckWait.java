@@ -6,16 +6,17 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.key.LongKeys;
+import io.quorate.core.scan.FanOut;
 import io.quorate.resp.client.ClientState;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.WriteTracker;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -38,13 +39,9 @@ final class AckWait {
     private final boolean hasTimeout;
     private final long deadlineNanos;
     private final LongConsumer callback;
-    private final Deque<WriteTracker.LastWrite> remaining = new ArrayDeque<>();
+
     private final Map<Integer, Optional<Bytes>> probeKeys = new HashMap<>();
     private WriteTracker writes;
-    private int inFlight;
-
-    /** Whether the requested number has been asked for. */
-    private boolean isRepeated;
 
     /**
      * @param wanted the number of replicas, excluding the leader
@@ -71,8 +68,7 @@ final class AckWait {
                 : writes.all().stream().mapToInt(WriteTracker.LastWrite::partition);
         writes = new WriteTracker();
         partitions.filter(each -> probeKey(each).isPresent()).forEach(each -> writes.applied(each, 1, gateway.map()));
-        writes.all().stream().filter(write -> write.replicas() > 1).forEach(remaining::addLast);
-        advance();
+        probeEach(write -> write.replicas() > 1, this::repeat);
     }
 
     private IntStream partitionsOfDatabase() {
@@ -83,13 +79,16 @@ final class AckWait {
     }
 
     private void repeat() {
-        isRepeated = true;
-        writes.all().stream().filter(this::needsMoreAcks).forEach(remaining::addLast);
-        if (remaining.isEmpty() || remainingMillis() <= 0) {
-            callback.accept(minAcks());
-        } else {
-            advance();
-        }
+        probeEach(this::needsMoreAcks, () -> {
+            if (remainingMillis() > 0
+                    && gateway.disconnect().isOpen()
+                    && (hasTimeout || !gateway.disconnect().isInputClosed())
+                    && writes.all().stream().anyMatch(this::needsMoreAcks)) {
+                gateway.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::repeat);
+            } else {
+                callback.accept(minAcks());
+            }
+        });
     }
 
     /** The requested number is capped at the number of replicas. Without a key to probe, no more can be learned. */
@@ -108,27 +107,13 @@ final class AckWait {
                 : gateway.settings().requestTimeoutMillis();
     }
 
-    private void advance() {
-        while (inFlight < MAX_IN_FLIGHT && !remaining.isEmpty() && remainingMillis() > 0) {
-            inFlight++;
-            probe(remaining.removeFirst());
-        }
-        if (inFlight == 0) {
-            remaining.clear();
-            if (!isRepeated) {
-                repeat();
-            } else if (remainingMillis() > 0
-                    && gateway.disconnect().isOpen()
-                    && (hasTimeout || !gateway.disconnect().isInputClosed())
-                    && writes.all().stream().anyMatch(this::needsMoreAcks)) {
-                gateway.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::repeat);
-            } else {
-                callback.accept(minAcks());
-            }
-        }
+    private void probeEach(Predicate<WriteTracker.LastWrite> isWanted, Runnable then) {
+        List<WriteTracker.LastWrite> probed =
+                writes.all().stream().filter(isWanted).toList();
+        FanOut.run(probed.stream().takeWhile(_ -> remainingMillis() > 0), MAX_IN_FLIGHT, this::probe, then);
     }
 
-    private void probe(WriteTracker.LastWrite write) {
+    private void probe(WriteTracker.LastWrite write, Runnable done) {
         // The quorum comes first, because a request for more may have no outcome before the timeout.
         int acks = write.acks() < write.quorum()
                 ? write.quorum()
@@ -137,13 +122,12 @@ final class AckWait {
         WriteRequest request = WriteRequest.of(new Command.Get(key)).withAcks(acks);
         long timeoutMillis = Math.min(remainingMillis(), gateway.settings().requestTimeoutMillis());
         gateway.write(request, timeoutMillis, outcome -> {
-            inFlight--;
             if (outcome instanceof Outcome.Applied applied) {
                 writes.applied(write.partition(), applied);
             } else if (!client.permissions().canRead(key)) {
                 probeKeys.remove(write.partition());
             }
-            advance();
+            done.run();
         });
     }
 

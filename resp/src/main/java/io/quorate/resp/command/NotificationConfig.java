@@ -6,6 +6,7 @@ import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.scan.FanOut;
 import io.quorate.core.wire.PubSubCodecV1;
 import io.quorate.platform.fault.InjectedFaults;
 import io.quorate.resp.execution.GatewayClient;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Reads and sets {@code notify-keyspace-events}, which every partition stores for itself.
@@ -31,8 +33,6 @@ public final class NotificationConfig {
     private final BiConsumer<RedisBatch, Consumer<RedisOutcome>> leaders;
     private final Consumer<Reply> callback;
     private Optional<Reply> failure = Optional.empty();
-    private int remaining;
-    private int inFlight;
 
     NotificationConfig(GatewayClient gateway, Consumer<Reply> callback) {
         this(gateway.map().partitions(), gateway::run, callback);
@@ -48,8 +48,11 @@ public final class NotificationConfig {
 
     public void set(String flags) {
         read(current -> {
-            remaining = partitions;
-            write(new KeyspaceEvents(flags, Math.max(current.version() + 1, InjectedFaults.wallMillis())));
+            var events = new KeyspaceEvents(flags, Math.max(current.version() + 1, InjectedFaults.wallMillis()));
+            write(
+                    IntStream.range(1, partitions).map(fromEnd -> partitions - fromEnd),
+                    events,
+                    () -> write(IntStream.of(0), events, () -> callback.accept(failure.orElse(Reply.OK))));
         });
     }
 
@@ -60,18 +63,12 @@ public final class NotificationConfig {
                 stored -> stored.ifPresentOrElse(then, () -> callback.accept(failure.orElseThrow())));
     }
 
-    private void write(KeyspaceEvents events) {
-        if (inFlight == 0 && (remaining == 0 || failure.isPresent())) {
-            callback.accept(failure.orElse(Reply.OK));
-            return;
-        }
-        while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && (remaining > 1 || (remaining == 1 && inFlight == 0))) {
-            inFlight++;
-            send(--remaining, events, _ -> {
-                inFlight--;
-                write(events);
-            });
-        }
+    private void write(IntStream targets, KeyspaceEvents events, Runnable then) {
+        FanOut.run(
+                targets.boxed().takeWhile(_ -> failure.isEmpty()),
+                MAX_IN_FLIGHT,
+                (partition, done) -> send(partition, events, _ -> done.run()),
+                then);
     }
 
     /** Sends a value to a partition, and calls back with its previous value; empty after a failure. */

@@ -13,17 +13,20 @@ import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
+import io.quorate.core.scan.FanOut;
 import io.quorate.resp.client.ClientState;
 import io.quorate.resp.client.Prepared;
 import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.Snapshots;
-import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * FLUSHALL and FLUSHDB: clears each partition with one log entry, several partitions at a time. FLUSHALL removes
@@ -40,31 +43,11 @@ public final class FlushCommand {
 
     private final GatewayClient gateway;
     private final Partitioning partitioning;
-    private final int partitions;
-
-    /** Empty for all databases. */
-    private final Optional<Database> database;
-
-    private final Consumer<Reply> callback;
-    private final BitSet started = new BitSet();
-    private long lastCandidate;
-    private int inFlight;
     private Optional<Reply> failure = Optional.empty();
-    private boolean ended;
 
-    private FlushCommand(ClientState client, Optional<Database> database, Consumer<Reply> callback) {
-        this.gateway = client.gateway();
+    private FlushCommand(GatewayClient gateway) {
+        this.gateway = gateway;
         this.partitioning = gateway.partitioning().orElseThrow();
-        this.partitions =
-                database.orElse(Database.SHARDED).isSharded() ? gateway.map().partitions() : 1;
-
-        this.database = database;
-        this.callback = callback;
-        gateway.settings()
-                .slots()
-                .ifPresent(slots -> IntStream.range(0, partitions)
-                        .filter(partition -> !slots.get(partition * Partitioning.SLOTS / partitions))
-                        .forEach(started::set));
     }
 
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
@@ -78,12 +61,16 @@ public final class FlushCommand {
 
         Database selected = client.database();
         return new Prepared.Exclusive(callback -> {
+            var flush = new FlushCommand(client.gateway());
             if (arguments.keyword(0).equals("FLUSHALL") && client.settings().mode() != ServerMode.CLUSTER) {
                 Consumer<Reply> flushed =
                         _ -> client.settings().server().snapshots().ifPresent(Snapshots::flushed);
-                new FlushCommand(client, Optional.empty(), flushed.andThen(callback)).advance();
+                flush.run(flush.keyOfEachPartition(), flush::clear, flushed.andThen(callback));
             } else if (client.permissions().canFlush(selected)) {
-                new FlushCommand(client, Optional.of(selected), callback).advance();
+                flush.run(
+                        flush.partitionsOf(selected),
+                        (partition, done) -> flush.clear(selected, partition, done),
+                        callback);
             } else {
                 callback.accept(Errors.of(
                         client.deny(client.gateway().service().numbering().describe("FLUSHDB", selected))));
@@ -91,38 +78,36 @@ public final class FlushCommand {
         });
     }
 
-    private void advance() {
-        while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && started.cardinality() < partitions) {
-            inFlight++;
-            Bytes key = keyOfNext();
-            if (database.isEmpty()) {
-                clear(key);
-            } else {
-                clearDatabase(database.get(), key);
-            }
-        }
-        if (inFlight == 0 && !ended) {
-            ended = true;
-            callback.accept(failure.orElse(Reply.OK));
-        }
+    private <T> void run(Stream<T> parts, BiConsumer<T, Runnable> clear, Consumer<Reply> callback) {
+        FanOut.run(
+                parts.takeWhile(_ -> failure.isEmpty()),
+                MAX_IN_FLIGHT,
+                clear,
+                () -> callback.accept(failure.orElse(Reply.OK)));
     }
 
-    /** Marks another partition as started and returns a key that hashes to it. */
-    private Bytes keyOfNext() {
-        while (true) {
-            lastCandidate++;
-            Bytes candidate = database.orElse(Database.SHARDED).stored(Bytes.utf8(Long.toString(lastCandidate)));
-            int partition = partitioning.of(candidate);
-            if (!started.get(partition)) {
-                started.set(partition);
-                return candidate;
-            }
-        }
+    private Stream<Bytes> keyOfEachPartition() {
+        Set<Integer> seen = new HashSet<>();
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> Bytes.utf8(number.toString()))
+                .filter(key -> seen.add(partitioning.of(key)))
+                .limit(partitioning.partitions());
     }
 
-    private void clear(Bytes key) {
+    private Stream<Integer> partitionsOf(Database database) {
+        int count = partitioning.partitions();
+        return database.isSharded()
+                ? IntStream.range(0, count)
+                        .boxed()
+                        .filter(partition -> gateway.settings()
+                                .slots()
+                                .map(slots -> slots.get(partition * Partitioning.SLOTS / count))
+                                .orElse(true))
+                : Stream.of(database.partition(partitioning));
+    }
+
+    private void clear(Bytes key, Runnable done) {
         gateway.write(WriteRequest.of(new Command.Clear(key)), outcome -> {
-            inFlight--;
             switch (outcome) {
                 case Outcome.Applied applied -> gateway.writes().applied(partitioning.of(key), applied);
                 case Outcome.NotApplied not -> failed(Errors.of(not.problem(), not.detail()));
@@ -130,26 +115,25 @@ public final class FlushCommand {
                 case Outcome.ConditionFailed _ ->
                     throw new IllegalStateException("an unconditional clear failed a condition");
             }
-            advance();
+            done.run();
         });
     }
 
-    private void clearDatabase(Database selected, Bytes key) {
+    private void clear(Database selected, int partition, Runnable done) {
         RedisBatch request = new RedisBatch(
-                partitioning.of(key),
+                partition,
                 gateway.map().partitions(),
                 selected,
                 gateway.settings().maxValueBytes(),
                 true,
                 List.of(InternalCommands.FLUSH));
         gateway.run(request, outcome -> {
-            inFlight--;
             if (GatewayClient.reply(outcome, 0) instanceof Reply.ErrorReply why) {
                 failed(why);
             } else {
                 gateway.writes().applied(request.partition(), ((RedisOutcome.Done) outcome).acks(), gateway.map());
             }
-            advance();
+            done.run();
         });
     }
 

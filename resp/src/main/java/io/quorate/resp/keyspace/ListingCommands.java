@@ -87,8 +87,8 @@ public final class ListingCommands {
     public static Prepared.Exclusive count(ClientState client, DatabaseScans scans) {
         return Prepared.inTurn(client.registry().listings, client, callback -> {
             CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY);
-            scans.scan(
-                    scan,
+            scan.run(
+                    scans::scan,
                     () -> callback.accept(
                             scan.failure().<Reply>map(Errors::of).orElseGet(() -> new Reply.Int(scan.count()))));
         });

@@ -22,7 +22,6 @@ import io.quorate.core.redis.Reply;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.DatabaseFilter;
 import io.quorate.core.scan.MergedScan;
-import io.quorate.core.scan.PartitionScans;
 import io.quorate.resp.execution.GatewayClient;
 import java.util.BitSet;
 import java.util.List;
@@ -181,24 +180,6 @@ public final class DatabaseScans implements AtomicPage.Host {
     @Override
     public boolean isAbandoned() {
         return !gateway.disconnect().isOpen();
-    }
-
-    /** Issues partition scans until the whole scan has ended. */
-    public void scan(PartitionScans scans, Runnable onEnd) {
-        advance(scans, new boolean[1], onEnd);
-    }
-
-    private void advance(PartitionScans scans, boolean[] hasEnded, Runnable onEnd) {
-        for (ScanRequest request : scans.nextRequests()) {
-            scan(request, outcome -> {
-                scans.onReply(request.partition(), outcome);
-                advance(scans, hasEnded, onEnd);
-            });
-        }
-        if (scans.isFinished() && !hasEnded[0]) {
-            hasEnded[0] = true;
-            onEnd.run();
-        }
     }
 
     /** Reads a page, which may be empty although it is not the last. The request's prefix must be possible. */

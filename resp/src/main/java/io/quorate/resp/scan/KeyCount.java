@@ -180,7 +180,7 @@ public final class KeyCount {
         DatabaseScans scans =
                 new DatabaseScans(gateway, database, gateway.settings().slots());
         CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, ScanDetail.KEYS);
-        scans.scan(scan, () -> {
+        scan.run(scans::scan, () -> {
             if (scan.failure().isPresent()) {
                 callback.accept(Optional.empty());
                 return;
