@@ -553,7 +553,7 @@ class AccessHttpTest {
                 "/kv?db=0&values=true&cursor=0123456789abcdef.",
                 "/watch?db=all",
                 "/keys?db=0",
-                "/indexes/definitions",
+                "/indexes/definitions?db=0",
                 "/indexes/definitions?db=all"
             })
     void aGrantForTheShardedDatabaseReachesNoOther(String target) throws IOException {

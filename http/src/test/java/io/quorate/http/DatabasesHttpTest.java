@@ -334,11 +334,11 @@ class DatabasesHttpTest {
                     InternalRecord.INDEXES.in(NUMBERING.database(database)), Value.json("abc"), new Revision(3, 1));
         }
 
-        assertThat(send(port, "GET", "/indexes/definitions").text())
+        assertThat(send(port, "GET", "/indexes/definitions?db=0").text())
                 .isEqualTo("{\"databases\":[{\"db\":0,\"catalogBase64\":\"YWJj\"}]}");
         assertThat(send(port, "GET", "/indexes/definitions?db=all").json().findValuesAsString("db"))
                 .containsExactly("0", "3");
-        assertThat(send(port, "GET", "/indexes/definitions?db=16").text()).isEqualTo("{\"databases\":[]}");
+        assertThat(send(port, "GET", "/indexes/definitions").text()).isEqualTo("{\"databases\":[]}");
     }
 
     private ReceivedResponse inBody(String method, String body) throws IOException {

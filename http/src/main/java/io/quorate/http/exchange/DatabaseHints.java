@@ -31,8 +31,7 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
     public void keyNotFound(Bytes storedKey, Consumer<ProblemException> next) {
         ProblemException plain = ProblemException.keyNotFound(storedKey);
         Bytes name = Database.of(storedKey).name(storedKey);
-        Optional<Bytes> other = first().filter(database -> database.canHold(name))
-                .map(database -> database.stored(name))
+        Optional<Bytes> other = first().map(database -> database.stored(name))
                 .filter(calls.exchange().permissions()::canRead);
         if (other.isEmpty()) {
             next.accept(plain);
@@ -51,15 +50,14 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
 
     /** Passes on the hint for a prefix, if there is one. */
     public void ofPrefix(KeyPrefix empty, Consumer<Optional<String>> next) {
-        Optional<KeyPrefix> other = first().filter(database -> database.canHold(empty.name()))
-                .map(database -> KeyPrefix.of(database, empty.name()))
+        Optional<KeyPrefix> other = first().map(database -> KeyPrefix.of(database, empty.name()))
                 .filter(calls.exchange().permissions()::canRead);
         if (other.isEmpty()) {
             next.accept(Optional.empty());
             return;
         }
         KeyPrefix prefix = other.get();
-        int partition = prefix.database().partition(calls.service().map().partitioning());
+        int partition = prefix.database().partition(calls.partitioning());
         var scan = new ScanRequest(
                 partition, prefix.stored(), Bytes.EMPTY, SCANNED_KEYS, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
         Consumer<ClientReply> onReply = reply -> next.accept(
@@ -67,12 +65,7 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
                                 && page.records().stream().anyMatch(each -> prefix.contains(each.key()))
                         ? Optional.of(hint(empty))
                         : Optional.empty());
-        calls.service()
-                .as(calls.exchange().caller())
-                .send(
-                        new ClientRequest.Scan(scan),
-                        TIMEOUT_MILLIS,
-                        calls.exchange().guarded(onReply));
+        calls.send(new ClientRequest.Scan(scan), TIMEOUT_MILLIS, onReply);
     }
 
     private String hint(KeyPrefix prefix) {
@@ -84,9 +77,12 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
 
     /** Returns database 0 if it is worth a request.  */
     private Optional<Database> first() {
-        boolean isRead =
-                !calls.exchange().method().equals("HEAD") && !calls.exchange().prefers("no-hint");
-        return isWanted && isRead && calls.service().knowsRedisConfig() && sharded() != 0
+        Exchange exchange = calls.exchange();
+        return isWanted
+                        && calls.service().knowsRedisConfig()
+                        && sharded() != 0
+                        && !exchange.method().equals("HEAD")
+                        && !exchange.prefers("no-hint")
                 ? Optional.of(calls.service().numbering().database(0))
                 : Optional.empty();
     }

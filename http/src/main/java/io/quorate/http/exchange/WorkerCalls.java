@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 public record WorkerCalls(WorkerService service, HttpSettings settings, Exchange exchange) implements AtomicPage.Host {
 
     /** Returns the partitioning, or rejects the request if the worker does not know it yet. */
-    public static Partitioning partitioning(WorkerService service) {
+    public Partitioning partitioning() {
         if (service.map().partitions() == 0) {
             throw ProblemException.withoutMap();
         }
@@ -71,7 +71,11 @@ public record WorkerCalls(WorkerService service, HttpSettings settings, Exchange
 
     @Override
     public void send(ClientRequest request, Consumer<ClientReply> callback) {
-        service.as(exchange.caller()).send(request, settings.requestTimeoutMillis(), exchange.guarded(callback));
+        send(request, settings.requestTimeoutMillis(), callback);
+    }
+
+    public void send(ClientRequest request, long timeoutMillis, Consumer<ClientReply> callback) {
+        service.as(exchange.caller()).send(request, timeoutMillis, exchange.guarded(callback));
     }
 
     @Override

@@ -11,10 +11,6 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.RequestKeys;
-import io.quorate.platform.text.JsonDocuments;
-import io.quorate.platform.text.MalformedJsonException;
-import io.quorate.platform.text.TextDecoding;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -50,7 +46,9 @@ public final class BatchHandler {
                     JsonNode document = document(body);
                     List<Command> items = items(document.path("items"), keys, maxValueBytes);
                     if (document.path("atomic").booleanValue(false)) {
-                        executeAtomically(calls, items, parameters);
+                        var _ = calls.partitioning();
+                        WriteRequest request = parameters.request(items);
+                        calls.write(request, outcome -> BatchResponse.respondAtomic(exchange, request, outcome));
                     } else {
                         boolean isDefault = keys.isDefault()
                                 && document.path("items").valueStream().noneMatch(item -> item.has("db"));
@@ -60,21 +58,9 @@ public final class BatchHandler {
     }
 
     private static JsonNode document(Bytes body) {
-        JsonNode document;
-        try {
-            document = JsonDocuments.only(TextDecoding.decode(body));
-        } catch (MalformedJsonException malformed) {
-            throw ProblemException.badRequest("The JSON body is malformed: "
-                    + ProblemException.abbreviate(String.valueOf(malformed.getMessage())) + ". " + USAGE);
-        } catch (IOException noText) {
-            throw ProblemException.badRequest("The JSON body is not well-formed UTF-8. " + USAGE);
-        }
+        JsonNode document = Representations.object(body, MEMBERS, USAGE);
         JsonNode atomic = document.path("atomic");
-        boolean isValid = document.isObject()
-                && MEMBERS.containsAll(document.propertyNames())
-                && document.path("items").isArray()
-                && (atomic.isMissingNode() || atomic.isBoolean());
-        if (!isValid) {
+        if (!document.path("items").isArray() || !(atomic.isMissingNode() || atomic.isBoolean())) {
             throw ProblemException.badRequest(USAGE);
         }
         return document;
@@ -150,18 +136,5 @@ public final class BatchHandler {
                 ? new Idempotency.Keyed(text + "#" + item)
                 : parameters.idempotency();
         return new WriteRequest(command, idempotency.of(List.of(command))).withAcks(parameters.acks());
-    }
-
-    private static void executeAtomically(WorkerCalls calls, List<Command> items, WriteParameters parameters) {
-        if (calls.service().map().partitions() == 0) {
-            throw ProblemException.withoutMap();
-        }
-        WriteRequest request = parameters.request(items);
-        calls.write(
-                request,
-                TooFewAcks.checked(
-                        request,
-                        tooFew -> tooFew.respondAtomic(calls.exchange()),
-                        outcome -> BatchResponse.respondAtomic(calls.exchange(), request, outcome)));
     }
 }

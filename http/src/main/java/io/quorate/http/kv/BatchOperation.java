@@ -99,19 +99,10 @@ public final class BatchOperation {
     }
 
     private static Optional<Lifetime> ttl(JsonNode object) {
-        JsonNode ttl = object.path("ttl");
-        JsonNode until = object.path("expiresMillis");
-        if (!until.isMissingNode()) {
-            long millis = until.isIntegralNumber() && until.canConvertToLong() ? until.longValue() : -1;
-            if (millis < 0 || millis == Long.MAX_VALUE || !ttl.isMissingNode()) {
-                throw ProblemException.badRequest(
-                        "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
-            }
-            return Optional.of(new Lifetime.Until(millis));
-        }
-        return ttl.isMissingNode()
-                ? Optional.empty()
-                : Optional.of(WriteParameters.ttl(ttl.isString() ? ttl.stringValue() : ttl.toString()));
+        return WriteParameters.lifetime(
+                Optional.ofNullable(object.get("ttl"))
+                        .map(ttl -> WriteParameters.ttl(ttl.isString() ? ttl.stringValue() : ttl.toString())),
+                Optional.ofNullable(object.get("expiresMillis")).map(JsonNode::toString));
     }
 
     private static long amount(JsonNode object) {

@@ -6,10 +6,12 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.WorkerCalls;
+import io.quorate.http.message.ProblemException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Executes the reads of a non-atomic batch under one shared deadline. Concurrency is limited so that the values in
@@ -17,9 +19,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class BatchReads {
     private static final int MAX_IN_FLIGHT = 4;
-
-    private static final ReadOutcome TIMED_OUT =
-            new ReadOutcome.NotServed(Problem.DEADLINE, "earlier reads in the batch used up the request timeout");
 
     private final WorkerCalls calls;
     private final DatabaseHints hints;
@@ -57,19 +56,25 @@ final class BatchReads {
                         ReadRequest.linearizable(items.get(item).key()), millis, outcome -> onOutcome(item, outcome));
                 return;
             }
-            response.read(item, TIMED_OUT);
+            response.notRead(
+                    item,
+                    ProblemException.of(Problem.DEADLINE, "earlier reads in the batch used up the request timeout"));
         }
     }
 
     private void onOutcome(int item, ReadOutcome outcome) {
-        if (outcome instanceof ReadOutcome.Missing) {
-            hints.keyNotFound(items.get(item).key(), rejection -> {
-                response.notRead(item, rejection);
-                next();
-            });
-        } else {
-            response.read(item, outcome);
+        Consumer<ProblemException> notRead = rejection -> {
+            response.notRead(item, rejection);
             next();
+        };
+        switch (outcome) {
+            case ReadOutcome.Missing _ -> hints.keyNotFound(items.get(item).key(), notRead);
+            case ReadOutcome.NotServed(Problem problem, String detail) ->
+                notRead.accept(ProblemException.of(problem, detail));
+            case ReadOutcome.Found found -> {
+                response.found(item, found.record());
+                next();
+            }
         }
     }
 }

@@ -5,7 +5,6 @@ import io.quorate.api.Command;
 import io.quorate.api.ItemResult;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
-import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.WriteRequest;
@@ -39,16 +38,8 @@ final class BatchResponse {
         this.pending = items.size();
     }
 
-    void read(int item, ReadOutcome outcome) {
-        Bytes key = items.get(item).key();
-        complete(
-                item,
-                switch (outcome) {
-                    case ReadOutcome.Found(Record record, ReadOutcome.Served _) -> found(key, record);
-                    case ReadOutcome.Missing _ -> notRead(key, ProblemException.keyNotFound(key));
-                    case ReadOutcome.NotServed(Problem problem, String detail) ->
-                        notRead(key, ProblemException.of(problem, detail));
-                });
+    void found(int item, Record record) {
+        complete(item, found(items.get(item).key(), record));
     }
 
     void notRead(int item, ProblemException rejection) {
@@ -82,50 +73,42 @@ final class BatchResponse {
     }
 
     private static void write(JsonGenerator json, WriteRequest request, Outcome outcome) {
-        Bytes key = request.key();
-        Optional<TooFewAcks> few = TooFewAcks.of(request, outcome);
-        switch (outcome) {
-            case Outcome.Applied _
-            when few.isPresent() -> {
-                problem(json, key, few.get().problem(), Problems.APPLIED);
-                few.get().write(json);
+        Command command = request.command();
+        if (outcome instanceof Outcome.Applied applied) {
+            Optional<ProblemException> tooFew = WriteResponses.tooFewAcks(request, applied);
+            if (tooFew.isPresent()) {
+                Problems.write(json, tooFew.get(), Problems.APPLIED);
+                ResponseJson.key(json, command.key());
+                WriteResponses.writeAcks(json, applied);
+            } else {
+                json.writeNumberProperty(
+                        "status", command instanceof Command.Delete ? 204 : applied.existed() ? 200 : 201);
+                ResponseJson.key(json, command.key());
+                json.writeStringProperty("outcome", Problems.APPLIED);
             }
-            case Outcome.Applied applied -> applied(json, request.command(), applied);
-            case Outcome.ConditionFailed failed -> conditionFailed(json, request.command(), failed);
-            case Outcome.NotApplied(Problem problem, String detail) ->
-                problem(json, key, ProblemException.of(problem, detail), Problems.NOT_APPLIED);
-            case Outcome.Unknown(String detail, boolean _) ->
-                problem(json, key, ProblemException.of(Problem.DEADLINE, detail), Problems.UNKNOWN);
+            json.writeStringProperty("revision", applied.revision().toString());
+            json.writeBooleanProperty("existed", applied.existed());
+            applied.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
+            return;
         }
-    }
-
-    private static void applied(JsonGenerator json, Command command, Outcome.Applied applied) {
-        int status = command instanceof Command.Delete ? 204 : applied.existed() ? 200 : 201;
-        json.writeNumberProperty("status", status);
         ResponseJson.key(json, command.key());
-        json.writeStringProperty("outcome", Problems.APPLIED);
-        json.writeStringProperty("revision", applied.revision().toString());
-        json.writeBooleanProperty("existed", applied.existed());
-        applied.result().ifPresent(number -> ResponseJson.bytes(json, "value", number));
-    }
-
-    private static void conditionFailed(JsonGenerator json, Command command, Outcome.ConditionFailed failed) {
-        ProblemException rejection = command instanceof Command.Retime && WriteResponses.isMiss(command, failed)
-                ? ProblemException.keyNotFound(command.key())
-                : ProblemException.of(Problem.CONDITION_FAILED, "The condition failed; nothing was written.");
-        problem(json, command.key(), rejection, Problems.NOT_APPLIED);
-        if (!failed.current().equals(Revision.NONE)) {
+        Problems.write(
+                json,
+                WriteResponses.isMiss(command, outcome)
+                        ? ProblemException.keyNotFound(command.key())
+                        : WriteResponses.problem(outcome),
+                WriteResponses.nameOf(outcome));
+        if (outcome instanceof Outcome.ConditionFailed failed
+                && !failed.current().equals(Revision.NONE)) {
             json.writeStringProperty("revision", failed.current().toString());
         }
     }
 
     private static Consumer<JsonGenerator> notRead(Bytes key, ProblemException rejection) {
-        return json -> problem(json, key, rejection, Problems.NOT_APPLIED);
-    }
-
-    private static void problem(JsonGenerator json, Bytes key, ProblemException rejection, String outcome) {
-        ResponseJson.key(json, key);
-        Problems.write(json, rejection, outcome);
+        return json -> {
+            ResponseJson.key(json, key);
+            Problems.write(json, rejection, Problems.NOT_APPLIED);
+        };
     }
 
     private void complete(int item, Consumer<JsonGenerator> result) {
@@ -147,15 +130,20 @@ final class BatchResponse {
             });
             return;
         }
-        WriteResponses.withOutcomeHeaders(exchange, applied).json(200, json -> {
+        WriteResponses.withOutcomeHeaders(exchange, applied);
+        Consumer<JsonGenerator> members = json -> {
             json.writeStringProperty("revision", applied.revision().toString());
             WriteResponses.writeAcks(json, applied);
             items(json, request, applied);
-        });
+        };
+        WriteResponses.tooFewAcks(request, applied)
+                .ifPresentOrElse(
+                        tooFew -> exchange.reject(tooFew, Problems.APPLIED, members),
+                        () -> exchange.json(200, members));
     }
 
     /** Writes the per-command results of an atomic batch. */
-    static void items(JsonGenerator json, WriteRequest request, Outcome.Applied applied) {
+    private static void items(JsonGenerator json, WriteRequest request, Outcome.Applied applied) {
         List<ItemResult> results = ItemResultsV1.of(request, applied);
         List<Revision> revisions = request.isAtomic() ? ItemResultsV1.revisions(applied) : List.of();
         json.writeArrayPropertyStart("items");

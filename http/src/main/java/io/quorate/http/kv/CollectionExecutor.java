@@ -2,12 +2,15 @@ package io.quorate.http.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
 import io.quorate.api.ValueForm;
+import io.quorate.core.access.Denial;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
-import io.quorate.core.port.WorkerService;
+import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Budget;
 import io.quorate.core.redis.RedisBatch;
@@ -47,21 +50,11 @@ public final class CollectionExecutor {
     /** The largest body that any request for keys may have. */
     public static final long MAX_BODY_BYTES = Math.max(MAX_IN_FLIGHT_BYTES, MAX_ELEMENTS_BYTES);
 
-    final WorkerService service;
-    final HttpSettings settings;
+    private final HttpSettings settings;
     private long inFlightBytes;
 
-    public CollectionExecutor(WorkerService service, HttpSettings settings) {
-        this.service = service;
+    public CollectionExecutor(HttpSettings settings) {
         this.settings = settings;
-    }
-
-    public WorkerCalls calls(Exchange exchange) {
-        return new WorkerCalls(service, settings, exchange);
-    }
-
-    Partitioning partitioning() {
-        return WorkerCalls.partitioning(service);
     }
 
     /** The size of the largest value or element that a request can write. */
@@ -124,89 +117,79 @@ public final class CollectionExecutor {
      * @param respond receives the replies, unless the first one is an error
      */
     void run(
-            Exchange exchange,
-            Bytes key,
+            KeyRequest request,
             boolean writes,
             long valueBytes,
-            List<AtomicCommand> atomicCommands,
+            List<AtomicCommand> commands,
             Consumer<List<Reply>> respond) {
-        if (!(writes
-                ? exchange.permissions().canWrite(key)
-                : exchange.permissions().canRead(key))) {
-            throw ProblemException.of(settings.access()
-                    .deny(
-                            exchange.caller(),
-                            (writes ? "write " : "read ") + service.numbering().describe(key))
-                    .withHint(key, exchange.permissions(), service.numbering()));
+        Bytes key = request.key();
+        Permissions permissions = request.exchange().permissions();
+        if (!(writes ? permissions.canWrite(key) : permissions.canRead(key))) {
+            Numbering numbering = request.calls().service().numbering();
+            Denial denial = settings.access()
+                    .deny(request.exchange().caller(), (writes ? "write " : "read ") + numbering.describe(key));
+            throw ProblemException.of(denial.withHint(key, permissions, numbering));
         }
-        send(
-                exchange,
-                batch(key, Database.SHARDED, writes, atomicCommands),
-                valueBytes,
-                error -> problem(key, writes, error),
-                respond);
+        RedisBatch batch = batch(request.calls().partitioning(), key, Database.SHARDED, writes, commands);
+        send(request.calls(), batch, valueBytes, error -> problem(key, writes, error), respond);
     }
 
     /** Runs a read in a database of one partition. The leader decides which keys the user may see. */
     public void read(
-            Exchange exchange,
+            WorkerCalls calls,
             Database database,
             AtomicCommand command,
             Function<String, ProblemException> problem,
             Consumer<Reply> respond) {
-        send(
-                exchange,
-                batch(database.prefix(), database, false, List.of(command)),
-                0,
-                problem,
-                replies -> respond.accept(replies.getFirst()));
+        RedisBatch batch = batch(calls.partitioning(), database.prefix(), database, false, List.of(command));
+        send(calls, batch, 0, problem, replies -> respond.accept(replies.getFirst()));
     }
 
-    private RedisBatch batch(Bytes key, Database database, boolean writes, List<AtomicCommand> atomicCommands) {
+    private RedisBatch batch(
+            Partitioning partitioning, Bytes key, Database database, boolean writes, List<AtomicCommand> commands) {
         return new RedisBatch(
-                partitioning().of(key),
-                service.map().partitions(),
-                database,
-                settings.maxValueBytes(),
-                writes,
-                atomicCommands);
+                partitioning.of(key), partitioning.partitions(), database, settings.maxValueBytes(), writes, commands);
     }
 
     private void send(
-            Exchange exchange,
+            WorkerCalls calls,
             RedisBatch request,
             long valueBytes,
             Function<String, ProblemException> problems,
             Consumer<List<Reply>> respond) {
-        boolean writes = request.writes();
+        Exchange exchange = calls.exchange();
         long reserved = valueBytes > Limits.MAX_VALUE_BYTES ? reserve(valueBytes) : 0;
-        service.as(exchange.caller()).run(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
-            inFlightBytes -= reserved;
-            switch (outcome) {
-                case RedisOutcome.Done done
-                when done.replies().getFirst() instanceof Reply.ErrorReply(String text) ->
-                    reject(exchange, problems.apply(text));
-                case RedisOutcome.Done done -> respond.accept(done.replies());
-                case RedisOutcome.NotServed(Problem problem, String detail) ->
-                    reject(exchange, ProblemException.of(problem, detail));
-                case RedisOutcome.Unknown _,
-                        RedisOutcome.ScriptMissing _,
-                        RedisOutcome.Blocked _,
-                        RedisOutcome.Woken _ ->
-                    (writes ? exchange.with(KvHeaders.OUTCOME, Problems.UNKNOWN) : exchange)
-                            .reject(
-                                    ProblemException.of(Problem.DEADLINE, "The leader did not respond in time."),
-                                    writes ? Problems.UNKNOWN : Problems.NOT_APPLIED,
-                                    _ -> {});
-            }
-        }));
+        calls.service()
+                .as(exchange.caller())
+                .run(request, settings.requestTimeoutMillis(), exchange.guarded(outcome -> {
+                    inFlightBytes -= reserved;
+                    switch (outcome) {
+                        case RedisOutcome.Done done
+                        when done.replies().getFirst() instanceof Reply.ErrorReply(String text) ->
+                            reject(exchange, problems.apply(text));
+                        case RedisOutcome.Done done -> respond.accept(done.replies());
+                        case RedisOutcome.NotServed(Problem problem, String detail) ->
+                            reject(exchange, ProblemException.of(problem, detail));
+                        case RedisOutcome.Unknown _,
+                                RedisOutcome.ScriptMissing _,
+                                RedisOutcome.Blocked _,
+                                RedisOutcome.Woken _ -> timedOut(exchange, request.writes());
+                    }
+                }));
+    }
+
+    private static void timedOut(Exchange exchange, boolean writes) {
+        String detail = "The leader did not respond in time.";
+        if (writes) {
+            WriteResponses.reject(exchange, new Outcome.Unknown(detail, false));
+        } else {
+            exchange.reject(ProblemException.of(Problem.DEADLINE, detail));
+        }
     }
 
     private static void reject(Exchange exchange, ProblemException refusal) {
-        if (refusal.problem() == Problem.DISK_FULL) {
-            exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
-        }
-        throw refusal;
+        (refusal.problem() == Problem.DISK_FULL ? exchange.with(KvHeaders.OUTCOME, Problems.NOT_APPLIED) : exchange)
+                .reject(refusal);
     }
 
     private long reserve(long bytes) {

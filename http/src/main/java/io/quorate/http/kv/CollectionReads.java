@@ -8,9 +8,10 @@ import io.quorate.api.json.ElementJson;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.wire.CopyCommandsV1;
-import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.Cursors;
+import io.quorate.http.message.EntityTags;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Query;
@@ -23,16 +24,16 @@ import java.util.List;
 
 /** {@code GET} and {@code HEAD} of {@code /collections/{key}}: one page of a Redis collection, read at the leader. */
 public final class CollectionReads {
-    public static final List<String> PARAMETERS = RequestKeys.parametersWith("cursor", "limit");
+    private static final List<String> PARAMETERS = RequestKeys.parametersWith("cursor", "limit");
     private static final int DEFAULT_LIMIT = 1_000;
     private static final int TRUNCATED_BYTES = 4 << 10;
 
     private CollectionReads() {}
 
-    public static void handle(Exchange exchange, CollectionExecutor executor) {
-        RequestKeys keys = executor.calls(exchange).keys(PARAMETERS);
-        Bytes key = keys.inPath(exchange.path(), CollectionWrites.PREFIX);
-        Query query = keys.query();
+    public static void handle(WorkerCalls calls, CollectionExecutor executor) {
+        KeyRequest request = KeyRequest.of(calls, PARAMETERS);
+        Bytes key = request.key();
+        Query query = request.query();
         Cursors.Snapshot snapshot = Cursors.Snapshot.of(query.text("cursor"));
         String cursor = snapshot.position().orElse("0");
         if (!cursor.matches("\\d{1,18}")) {
@@ -41,16 +42,16 @@ public final class CollectionReads {
         int limit = query.number("limit", 1, Elements.MAX_LIMIT, DEFAULT_LIMIT);
         Arguments page = TransferCommands.read(key, Long.parseLong(cursor), limit);
         Arguments command = snapshot.id().isEmpty() ? page : CopyCommandsV1.at(snapshot.id(), page);
-        Runnable read = () -> executor.run(exchange, key, false, 0, List.of(command), replies -> {
+        Runnable read = () -> executor.run(request, false, 0, List.of(command), replies -> {
             if (replies.getFirst() instanceof Reply.Null) {
-                new DatabaseHints(executor.calls(exchange), keys.isDefault()).keyNotFound(key, exchange::reject);
+                request.notFound(_ -> {});
             } else {
-                respond(exchange, key, TransferCommands.page(replies.getFirst()), snapshot, executor);
+                respond(calls.exchange(), key, TransferCommands.page(replies.getFirst()), snapshot, executor);
             }
         });
         if (snapshot.isNew()) {
             Arguments open = CopyCommandsV1.snapshot(snapshot.id(), key, Cursors.Snapshot.COLLECTION_IDLE_MILLIS);
-            executor.run(exchange, key, false, 0, List.of(open), _ -> read.run());
+            executor.run(request, false, 0, List.of(open), _ -> read.run());
         } else {
             read.run();
         }
@@ -70,14 +71,14 @@ public final class CollectionReads {
             TransferCommands.Page page,
             Cursors.Snapshot snapshot,
             CollectionExecutor executor) {
-        boolean isMinimal = KvHandler.MINIMAL.equals(exchange.header("Prefer"));
+        boolean isMinimal = exchange.prefers(KvHandler.MINIMAL);
         List<Element> elements = page.elements().stream()
                 .map(element -> isMinimal ? truncated(element) : element)
                 .toList();
-        exchange.with(HttpHeaders.ETAG, "\"" + page.revision() + '"')
+        exchange.with(HttpHeaders.ETAG, EntityTags.of(page.revision()))
                 .with(KvHeaders.REVISION, page.revision().toString());
         if (page.expiresMillis() != Record.NEVER) {
-            exchange.with(KvHeaders.TTL, KvReads.remainingTtl(page.expiresMillis()));
+            exchange.with(KvHeaders.TTL, KvRead.remainingTtl(page.expiresMillis()));
         }
         executor.respond(exchange, elements.stream().mapToLong(Element::bytes).sum(), json -> {
             ResponseJson.key(json, key);

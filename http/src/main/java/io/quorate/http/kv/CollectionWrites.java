@@ -6,7 +6,6 @@ import io.quorate.api.Element;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
 import io.quorate.api.Problem;
-import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.ValueForm;
 import io.quorate.api.json.ElementJson;
@@ -15,6 +14,8 @@ import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.WorkerCalls;
+import io.quorate.http.message.EntityTags;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
@@ -41,10 +42,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record CollectionWrites(CollectionExecutor executor) {
 
-    public static final String PREFIX = "/collections/";
-    public static final List<String> PARAMETERS =
+    private static final List<String> PARAMETERS =
             RequestKeys.parametersWith(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
-    public static final List<String> EDIT_PARAMETERS = RequestKeys.parametersWith("index");
+    private static final List<String> EDIT_PARAMETERS = RequestKeys.parametersWith("index");
     private static final int MAX_PARTS = 999_999_999;
 
     /** Limits the time for which one request occupies the leader. */
@@ -53,11 +53,12 @@ public record CollectionWrites(CollectionExecutor executor) {
     private static final String USAGE = "The body must be {\"elements\":[…]} with up to " + MAX_ELEMENTS
             + " elements of one collection, such as {\"field\":\"a\",\"value\":\"1\"} for a hash.";
 
-    public void handle(Exchange exchange) {
-        RequestKeys keys = executor.calls(exchange).keys(PARAMETERS);
-        Bytes key = keys.inPath(exchange.path(), PREFIX);
+    public void handle(WorkerCalls calls) {
+        KeyRequest request = KeyRequest.of(calls, PARAMETERS);
+        Exchange exchange = calls.exchange();
+        Bytes key = request.key();
         exchange.requireJson();
-        Query query = keys.query();
+        Query query = request.query();
         WriteParameters parameters = WriteParameters.of(exchange, query, true);
         if (!(parameters.idempotency() instanceof Idempotency.None)) {
             throw ProblemException.badRequest("A collection takes no idempotency key or session. Use a condition.");
@@ -66,41 +67,41 @@ public record CollectionWrites(CollectionExecutor executor) {
         Lifetime ttl = ttl(parameters, query);
         int part = query.number("part", 0, MAX_PARTS, 0);
         boolean hasMore = query.flag("more");
-        Bytes source = part == 0 ? Bytes.EMPTY : stagingKey(key, query, part);
-        Bytes target = hasMore ? stagingKey(key, query, part + 1) : key;
-        int maxBytes = executor.maxValueBytes();
+        Bytes source = part == 0 ? Bytes.EMPTY : stagingKey(request, part);
+        Bytes target = hasMore ? stagingKey(request, part + 1) : key;
+
         executor.readBody(exchange, ValueForm.JSON, CollectionExecutor.MAX_ELEMENTS_BYTES, body -> {
             int bodyBytes = body.length();
             Supplier<AtomicCommand> parse =
-                    () -> TransferCommands.write(key, source, target, expected, ttl, elements(body, part, maxBytes));
+                    () -> TransferCommands.write(key, source, target, expected, ttl, elements(calls, body, part));
             executor.convert(exchange, bodyBytes, parse, write -> {
                 List<AtomicCommand> atomicCommands =
                         hasMore ? List.of(write) : List.of(write, TransferCommands.read(key, 0, 0));
-                executor.run(exchange, key, true, bodyBytes, atomicCommands, replies -> respond(exchange, replies));
+                executor.run(request, true, bodyBytes, atomicCommands, replies -> respond(exchange, replies));
             });
         });
     }
 
     /** {@code POST}: removes the first element of the body, or replaces it with the second. */
-    public void edit(Exchange exchange) {
-        RequestKeys keys = executor.calls(exchange).keys(EDIT_PARAMETERS);
-        Bytes key = keys.inPath(exchange.path(), PREFIX);
+    public void edit(WorkerCalls calls) {
+        KeyRequest request = KeyRequest.of(calls, EDIT_PARAMETERS);
+        Exchange exchange = calls.exchange();
+        Bytes key = request.key();
         exchange.requireJson();
-        int index = keys.query().number("index", 0, MAX_PARTS, 0);
+        int index = request.query().number("index", 0, MAX_PARTS, 0);
         if (!exchange.headers(List.of("If-Match", "If-None-Match", "Idempotency-Key"))
                 .isEmpty()) {
             throw ProblemException.badRequest(
                     "An edit takes no idempotency key, and its only condition is the element.");
         }
-        exchange.readBody(executor.settings.maxJsonBodyBytes(), body -> {
-            List<Element> elements = elements(body, 0, executor.maxValueBytes());
+        exchange.readBody(calls.settings().maxJsonBodyBytes(), body -> {
+            List<Element> elements = elements(calls, body, 0);
             if (elements.size() > 2) {
                 throw ProblemException.badRequest(
                         "The body must have one element to remove, or an element and its replacement.");
             }
             executor.run(
-                    exchange,
-                    key,
+                    request,
                     true,
                     0,
                     List.of(ElementEdit.of(key, index, elements)),
@@ -121,34 +122,31 @@ public record CollectionWrites(CollectionExecutor executor) {
     }
 
     private static Lifetime ttl(WriteParameters parameters, Query query) {
-        Optional<String> until = query.text("expiresMillis");
         if (parameters.ttl().orElse(null) instanceof Lifetime.Keep) {
             throw ProblemException.badRequest("A collection cannot keep its TTL. Send its expiresMillis instead.");
         }
-        if (until.isEmpty()) {
-            return parameters.ttl().orElse(Lifetime.FOREVER);
-        }
-        boolean isTime = until.get().matches("\\d{1,19}")
-                && Long.compareUnsigned(Long.parseUnsignedLong(until.get()), Record.NEVER) < 0;
-        if (!isTime || parameters.ttl().isPresent()) {
-            throw ProblemException.badRequest(
-                    "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
-        }
-        return new Lifetime.Until(Long.parseLong(until.get()));
+        return WriteParameters.lifetime(parameters.ttl(), query.text("expiresMillis"))
+                .orElse(Lifetime.FOREVER);
     }
 
-    private Bytes stagingKey(Bytes key, Query query, int parts) {
-        String upload = query.text("upload")
+    private static Bytes stagingKey(KeyRequest request, int parts) {
+        String upload = request.query()
+                .text("upload")
                 .filter(id -> id.matches("\\p{XDigit}{16}"))
                 .orElseThrow(() -> ProblemException.badRequest(
                         "part and more require upload: 16 random hexadecimal digits, the same for all parts."));
-        return InternalRecord.upload(key, HexFormat.fromHexDigitsToLong(upload), parts, executor.partitioning());
+        return InternalRecord.upload(
+                request.key(),
+                HexFormat.fromHexDigitsToLong(upload),
+                parts,
+                request.calls().partitioning());
     }
 
-    private List<Element> elements(Bytes body, int part, int max) {
+    private List<Element> elements(WorkerCalls calls, Bytes body, int part) {
+        int max = executor.maxValueBytes();
         JsonNode document;
         try {
-            document = body.length() > executor.settings.maxJsonBodyBytes()
+            document = body.length() > calls.settings().maxJsonBodyBytes()
                     ? withFewNodes(body)
                     : JsonDocuments.only(body.asUtf8().orElse(""));
         } catch (MalformedJsonException | CharacterCodingException malformed) {
@@ -194,7 +192,8 @@ public record CollectionWrites(CollectionExecutor executor) {
                     "The upload is not at this part: it has expired or ended, or a part was skipped. Start a new one.");
         }
         if (replies.getLast() instanceof Reply.Array page) {
-            exchange.with(HttpHeaders.ETAG, "\"" + TransferCommands.page(page).revision() + '"');
+            exchange.with(
+                    HttpHeaders.ETAG, EntityTags.of(TransferCommands.page(page).revision()));
         }
         exchange.empty(204);
     }

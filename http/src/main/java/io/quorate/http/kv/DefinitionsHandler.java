@@ -17,6 +17,7 @@ import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.key.Numbering;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.WorkerCalls;
+import io.quorate.http.message.EntityTags;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
@@ -40,7 +41,7 @@ public final class DefinitionsHandler {
             Record dump = found.orElseThrow(
                     () -> ProblemException.of(Problem.KEY_NOT_FOUND, "The cluster has no libraries of functions."));
             calls.exchange()
-                    .with(HttpHeaders.ETAG, "\"" + dump.revision() + '"')
+                    .with(HttpHeaders.ETAG, EntityTags.of(dump.revision()))
                     .end(200, Value.OCTET_STREAM, dump.value().bytes());
         });
     }
@@ -61,7 +62,7 @@ public final class DefinitionsHandler {
             calls.write(parameters.request(put), outcome -> {
                 if (outcome instanceof Outcome.Applied applied) {
                     WriteResponses.withOutcomeHeaders(exchange, applied)
-                            .with(HttpHeaders.ETAG, "\"" + applied.revision() + '"')
+                            .with(HttpHeaders.ETAG, EntityTags.of(applied.revision()))
                             .json(applied.existed() ? 200 : 201, json -> WriteResponses.writeAcks(json, applied));
                 } else {
                     WriteResponses.reject(exchange, outcome);
@@ -70,26 +71,24 @@ public final class DefinitionsHandler {
         });
     }
 
-    /** As for {@code /indexes}, the default is database 0. */
     public static void indexes(WorkerCalls calls) {
-        RequestKeys keys = calls.keys(List.of(RequestKeys.DB));
+        KeyPrefix selected = calls.keys(List.of(RequestKeys.DB)).prefixOrAll();
         Numbering numbering = calls.numbering();
-        KeyPrefix selected = keys.isAll() ? KeyPrefix.ALL : KeyPrefix.of(numbering.database(keys.number()));
         calls.authorize("read the indexes of", selected);
-        List<Database> databases = keys.isAll() ? Database.ALL : List.of(selected.database());
+        List<Database> databases = Database.UNSHARDED.stream()
+                .filter(each -> selected.covers(each.prefix()))
+                .toList();
         Map<Integer, Optional<Record>> catalogs = new TreeMap<>();
+        if (databases.isEmpty()) {
+            respond(calls.exchange(), catalogs);
+        }
         for (Database database : databases) {
-            Consumer<Optional<Record>> add = catalog -> {
+            read(calls, InternalRecord.INDEXES.in(database), catalog -> {
                 catalogs.put(numbering.number(database), catalog);
                 if (catalogs.size() == databases.size()) {
                     respond(calls.exchange(), catalogs);
                 }
-            };
-            if (database.isSharded()) {
-                add.accept(Optional.empty());
-            } else {
-                read(calls, InternalRecord.INDEXES.in(database), add);
-            }
+            });
         }
     }
 

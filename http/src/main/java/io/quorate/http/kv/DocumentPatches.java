@@ -11,7 +11,6 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
-import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import io.quorate.redis.transfer.DocumentCommands;
 import io.quorate.redis.transfer.TransferCommands;
@@ -22,10 +21,10 @@ import java.util.Optional;
 /** {@code PATCH /kv/{key}} with a JSON merge patch (RFC 7396), which the leader applies to a document. */
 record DocumentPatches(CollectionExecutor executor) {
 
-    void handle(Exchange exchange) {
-        RequestKeys keys = executor.calls(exchange).keys(RequestKeys.parametersWith());
-        Bytes key = keys.inPath(exchange.path(), KvHandler.PREFIX);
-        WriteParameters parameters = WriteParameters.of(exchange, keys.query(), false);
+    void handle(KeyRequest request) {
+        Exchange exchange = request.exchange();
+        Bytes key = request.key();
+        WriteParameters parameters = WriteParameters.of(exchange, request.query(), false);
         if (!(parameters.idempotency() instanceof Idempotency.None)) {
             throw ProblemException.badRequest("A merge patch takes no idempotency key or session. Use a condition.");
         }
@@ -37,8 +36,7 @@ record DocumentPatches(CollectionExecutor executor) {
                 exchange,
                 form,
                 body -> executor.run(
-                        exchange,
-                        key,
+                        request,
                         true,
                         body.length(),
                         DocumentCommands.patch(key, mustExist, expected, JsonValue.withoutByteOrderMark(body)),

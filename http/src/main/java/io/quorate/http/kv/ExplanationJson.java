@@ -2,10 +2,8 @@ package io.quorate.http.kv;
 
 import io.quorate.api.Explanation;
 import io.quorate.api.Explanation.ReplicaTimes;
-import io.quorate.api.Outcome;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,13 +13,6 @@ public final class ExplanationJson {
     static final String MEMBER = "explanation";
 
     private ExplanationJson() {}
-
-    /** Writes the trace, if the client requested one. */
-    static void write(JsonGenerator json, Outcome.Applied applied) {
-        applied.explanation()
-                .ifPresent(explanation ->
-                        json.writeName(MEMBER).writeRawValue(of(explanation).toString()));
-    }
 
     /** Returns the trace, in which an unknown time is null. */
     public static ObjectNode of(Explanation explanation) {

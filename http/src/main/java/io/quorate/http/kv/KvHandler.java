@@ -1,19 +1,18 @@
 package io.quorate.http.kv;
 
-import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
 import io.quorate.api.Limits;
-import io.quorate.api.Outcome;
 import io.quorate.api.Value;
 import io.quorate.api.ValueForm;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.port.WorkerService;
-import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpSettings;
+import io.quorate.http.exchange.WorkerCalls;
+import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
+import io.quorate.http.message.Problems;
 import io.quorate.http.message.Query;
 import io.quorate.http.message.RequestKeys;
 import io.vertx.core.http.HttpHeaders;
@@ -25,10 +24,9 @@ import java.util.function.Supplier;
  * {@code /kv/{key}}: reads, writes, increments, patches, expires or deletes one key.
  *
  * <p>A write's condition, TTL and idempotency key are parsed by {@link WriteParameters} and its value by {@link
- * Representations}. {@link WriteResponses} maps the outcome to a response. {@link KvReads} handles reads.
+ * Representations}. {@link WriteResponses} maps the outcome to a response. {@link KvRead} handles reads.
  */
 public final class KvHandler {
-    public static final String PREFIX = "/kv/";
     /** With this value of the header {@code Prefer}, a read of a chunked string returns only its summary. */
     public static final String MINIMAL = "return=minimal";
 
@@ -44,36 +42,36 @@ public final class KvHandler {
     private static final List<String> EXPIRE_PARAMETERS =
             RequestKeys.parametersWith(WriteParameters.TTL, WriteParameters.W, WriteParameters.EXPLAIN);
 
-    private final KvReads reads;
     private final CollectionExecutor executor;
 
-    public KvHandler(WorkerService service, HttpSettings settings) {
-        this.executor = new CollectionExecutor(service, settings);
-        this.reads = new KvReads(executor);
+    public KvHandler(HttpSettings settings) {
+        this.executor = new CollectionExecutor(settings);
     }
 
-    public void get(Exchange exchange) {
-        reads.handle(exchange);
+    public void get(WorkerCalls calls) {
+        KvRead.start(KeyRequest.of(calls, ReadParameters.PARAMETERS), executor);
     }
 
-    public void put(Exchange exchange) {
-        RequestKeys keys = executor.calls(exchange).keys(PUT_PARAMETERS);
-        Bytes key = keys.inPath(exchange.path(), PREFIX);
-        Query query = keys.query();
-        WriteParameters parameters = WriteParameters.of(exchange, query, true);
-        Representations.BodyFormat bodyFormat = Representations.bodyFormat(exchange, query.flag("raw"));
-        int maxBytes = executor.maxValueBytes();
+    public void put(WorkerCalls calls) {
+        KeyRequest request = KeyRequest.of(calls, PUT_PARAMETERS);
+        Exchange exchange = calls.exchange();
+        WriteParameters parameters = WriteParameters.of(exchange, request.query(), true);
+        Representations.BodyFormat bodyFormat =
+                Representations.bodyFormat(exchange, request.query().flag("raw"));
         Consumer<Value> store = value -> {
             var put = new Command.Put(
-                    key, value, parameters.condition(), parameters.ttl().orElse(Lifetime.FOREVER));
+                    request.key(),
+                    value,
+                    parameters.condition(),
+                    parameters.ttl().orElse(Lifetime.FOREVER));
             if (value.bytes().length() > Limits.MAX_VALUE_BYTES) {
-                new LargeWrites(executor).put(exchange, parameters, put);
+                new LargeWrite(executor, request, put).start(parameters);
             } else {
-                write(exchange, parameters.request(put), outcome -> WriteResponses.put(exchange, key, outcome));
+                write(request, parameters.request(put));
             }
         };
         executor.readBody(exchange, bodyFormat.form(), body -> {
-            Supplier<Value> value = () -> Representations.value(bodyFormat, body, maxBytes);
+            Supplier<Value> value = () -> Representations.value(bodyFormat, body, executor.maxValueBytes());
             if (bodyFormat.form() != ValueForm.RAW) {
                 executor.convert(exchange, body.length(), value, store);
             } else if (bodyFormat.contentType().equals(Value.DOCUMENT)) {
@@ -84,27 +82,17 @@ public final class KvHandler {
         });
     }
 
-    public void delete(Exchange exchange) {
-        RequestKeys keys = executor.calls(exchange).keys(DELETE_PARAMETERS);
-        Bytes key = keys.inPath(exchange.path(), PREFIX);
-        Query query = keys.query();
-        WriteParameters parameters = WriteParameters.of(exchange, query, false);
-        write(
-                exchange,
-                parameters.request(new Command.Delete(key, parameters.condition())),
-                outcome -> WriteResponses.delete(exchange, key, outcome));
+    public void delete(WorkerCalls calls) {
+        KeyRequest request = KeyRequest.of(calls, DELETE_PARAMETERS);
+        WriteParameters parameters = WriteParameters.of(calls.exchange(), request.query(), false);
+        write(request, parameters.request(new Command.Delete(request.key(), parameters.condition())));
     }
 
-    public void add(Exchange exchange) {
-        RequestKeys keys = executor.calls(exchange).keys(ADD_PARAMETERS);
-        Bytes key = keys.inPath(exchange.path(), PREFIX);
-        Query query = keys.query();
-        long amount = amount(query);
-        WriteParameters parameters = WriteParameters.of(exchange, query, false);
-        write(
-                exchange,
-                parameters.request(new Command.Add(key, amount, parameters.condition())),
-                outcome -> WriteResponses.put(exchange, key, outcome));
+    public void add(WorkerCalls calls) {
+        KeyRequest request = KeyRequest.of(calls, ADD_PARAMETERS);
+        long amount = amount(request.query());
+        WriteParameters parameters = WriteParameters.of(calls.exchange(), request.query(), false);
+        write(request, parameters.request(new Command.Add(request.key(), amount, parameters.condition())));
     }
 
     private static long amount(Query query) {
@@ -117,31 +105,33 @@ public final class KvHandler {
         }
     }
 
-    public void patch(Exchange exchange) {
-        if (MediaTypes.isMergePatch(exchange.header(HttpHeaders.CONTENT_TYPE))) {
-            new DocumentPatches(executor).handle(exchange);
+    public void patch(WorkerCalls calls) {
+        if (MediaTypes.isMergePatch(calls.exchange().header(HttpHeaders.CONTENT_TYPE))) {
+            new DocumentPatches(executor).handle(KeyRequest.of(calls, RequestKeys.parametersWith()));
         } else {
-            expire(exchange);
+            expire(KeyRequest.of(calls, EXPIRE_PARAMETERS));
         }
     }
 
-    private void expire(Exchange exchange) {
-        RequestKeys keys = executor.calls(exchange).keys(EXPIRE_PARAMETERS);
-        Bytes key = keys.inPath(exchange.path(), PREFIX);
-        Query query = keys.query();
-        WriteParameters parameters = WriteParameters.of(exchange, query, true);
+    private void expire(KeyRequest request) {
+        WriteParameters parameters = WriteParameters.of(request.exchange(), request.query(), true);
         Lifetime ttl = parameters
                 .ttl()
                 .orElseThrow(() -> ProblemException.badRequest(
                         "PATCH changes a key's TTL and requires ?ttl=30s, for example, or ?ttl=none to"
                                 + " remove the TTL. To change a JSON document, send Content-Type: "
                                 + MediaTypes.MERGE_PATCH + "."));
-        WriteRequest request = parameters.request(new Command.Retime(key, ttl, parameters.condition()));
-        var hints = new DatabaseHints(executor.calls(exchange), keys.isDefault());
-        write(exchange, request, outcome -> WriteResponses.expire(exchange, request, outcome, hints));
+        write(request, parameters.request(new Command.Retime(request.key(), ttl, parameters.condition())));
     }
 
-    private void write(Exchange exchange, WriteRequest request, Consumer<Outcome> respond) {
-        executor.calls(exchange).write(request, TooFewAcks.checked(request, few -> few.respond(exchange), respond));
+    private static void write(KeyRequest request, WriteRequest write) {
+        request.calls().write(write, outcome -> {
+            if (WriteResponses.isMiss(write.command(), outcome)) {
+                request.exchange().with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
+                request.notFound(_ -> {});
+            } else {
+                WriteResponses.respond(request.exchange(), write, outcome);
+            }
+        });
     }
 }

@@ -2,8 +2,6 @@ package io.quorate.http.kv;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Consistency;
-import io.quorate.api.Lifetime;
-import io.quorate.api.LifetimeText;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.Revision;
 import io.quorate.http.message.ProblemException;
@@ -42,23 +40,15 @@ final class ReadParameters {
     }
 
     private static long stalenessMillis(Query query, Consistency consistency) {
-        Optional<String> text = query.text(MAX_STALENESS);
-        if (consistency != Consistency.BOUNDED) {
-            if (text.isPresent()) {
-                throw ProblemException.badRequest("maxStaleness requires consistency=bounded.");
-            }
-            return 0;
+        if (consistency == Consistency.BOUNDED) {
+            String units = "ms, s (default), m or h, from 1ms to 1h";
+            return query.millis(
+                    MAX_STALENESS, ReadRequest.MAX_STALENESS_MILLIS, units, ReadRequest.DEFAULT_STALENESS_MILLIS);
         }
-        if (text.isEmpty()) {
-            return ReadRequest.DEFAULT_STALENESS_MILLIS;
+        if (query.text(MAX_STALENESS).isPresent()) {
+            throw ProblemException.badRequest("maxStaleness requires consistency=bounded.");
         }
-        if (LifetimeText.parse(text.get()).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)
-                && millis <= ReadRequest.MAX_STALENESS_MILLIS) {
-            return millis;
-        }
-        throw ProblemException.badRequest(
-                "maxStaleness must be an integer with the unit ms, s (default), m or h, from 1ms to 1h, not '"
-                        + ProblemException.abbreviate(text.get()) + "'.");
+        return 0;
     }
 
     private static Revision minRevision(Query query) {

@@ -15,12 +15,18 @@ import io.quorate.http.message.MediaTypes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.ResponseJson;
 import io.quorate.platform.heap.HeapLimits;
+import io.quorate.platform.text.JsonDocuments;
+import io.quorate.platform.text.MalformedJsonException;
+import io.quorate.platform.text.TextDecoding;
 import io.quorate.redis.json.Meter;
 import io.quorate.redis.json.Parser;
 import io.vertx.core.http.HttpHeaders;
+import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.JsonNode;
 
 /** The two HTTP representations of a value: a member of a JSON object, or the raw body. */
 public final class Representations {
@@ -58,6 +64,22 @@ public final class Representations {
     public static Value value(BodyFormat bodyFormat, Bytes body, int maxValueBytes) {
         Bytes content = bodyFormat.form() == ValueForm.RAW ? body : JsonValue.in(body);
         return checked(new Value(content, bodyFormat.contentType(), bodyFormat.form()), maxValueBytes);
+    }
+
+    /** Parses a body that must be an object with no other members than these. */
+    static JsonNode object(Bytes body, Set<String> members, String usage) {
+        try {
+            JsonNode document = JsonDocuments.only(TextDecoding.decode(body));
+            if (!document.isObject() || !members.containsAll(document.propertyNames())) {
+                throw ProblemException.badRequest(usage);
+            }
+            return document;
+        } catch (MalformedJsonException malformed) {
+            throw ProblemException.badRequest("The JSON body is malformed: "
+                    + ProblemException.abbreviate(String.valueOf(malformed.getMessage())) + ". " + usage);
+        } catch (IOException noText) {
+            throw ProblemException.badRequest("The JSON body is not well-formed UTF-8. " + usage);
+        }
     }
 
     /** Returns the value as it is stored, or rejects the request. */

@@ -27,7 +27,7 @@ public final class SessionHandler {
                 .orElseThrow(() ->
                         ProblemException.badRequest("A session belongs to one partition. Specify any of its keys, as in"
                                 + " /sessions?key=mykey."));
-        int partition = WorkerCalls.partitioning(calls.service()).of(key);
+        int partition = calls.partitioning().of(key);
         calls.write(WriteRequest.of(new Command.OpenSession(key)), outcome -> respond(exchange, partition, outcome));
     }
 

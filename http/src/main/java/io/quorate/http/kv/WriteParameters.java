@@ -4,6 +4,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
+import io.quorate.api.Record;
 import io.quorate.api.WriteRequest;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.EntityTags;
@@ -83,5 +84,20 @@ public record WriteParameters(
                         "A TTL (ttl, Quorate-TTL) must be none or an integer with the unit ms, s"
                                 + " (default), m, h or d, from 1ms to 36525d, not '" + ProblemException.abbreviate(text)
                                 + "'."));
+    }
+
+    /** Returns the TTL, or the expiry time that a request has in its place. */
+    static Optional<Lifetime> lifetime(Optional<Lifetime> ttl, Optional<String> expiresMillis) {
+        if (expiresMillis.isEmpty()) {
+            return ttl;
+        }
+        String until = expiresMillis.get();
+        if (ttl.isPresent()
+                || !until.matches("\\d{1,19}")
+                || Long.compareUnsigned(Long.parseUnsignedLong(until), Record.NEVER) >= 0) {
+            throw ProblemException.badRequest(
+                    "expiresMillis must be a Unix time in milliseconds and cannot be combined with ttl.");
+        }
+        return Optional.of(new Lifetime.Until(Long.parseLong(until)));
     }
 }

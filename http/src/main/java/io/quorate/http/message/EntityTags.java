@@ -24,6 +24,10 @@ public final class EntityTags {
         return (form == record.value().form() ? "\"" : "\"0") + record.revision() + '"';
     }
 
+    public static String of(Revision revision) {
+        return "\"" + revision + '"';
+    }
+
     /** Whether the header contains the tag or {@code *}, using weak comparison. */
     public static boolean match(Optional<String> header, String etag) {
         return header.filter(list -> tags(list).stream()

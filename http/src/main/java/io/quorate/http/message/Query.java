@@ -1,6 +1,8 @@
 package io.quorate.http.message;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Lifetime;
+import io.quorate.api.LifetimeText;
 import io.quorate.platform.text.Urls;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -93,6 +95,20 @@ public final class Query {
         }
         throw ProblemException.badRequest("Parameter " + name + " must be an integer from " + min + " to " + max
                 + ", not '" + ProblemException.abbreviate(text.get()) + "'.");
+    }
+
+    /** Returns a duration in milliseconds, or the default if it is absent. */
+    public long millis(String name, long maxMillis, String units, long defaultMillis) {
+        Optional<String> text = text(name);
+        if (text.isEmpty()) {
+            return defaultMillis;
+        }
+        if (LifetimeText.parse(text.get()).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)
+                && millis <= maxMillis) {
+            return millis;
+        }
+        throw ProblemException.badRequest(name + " must be an integer with the unit " + units + ", not '"
+                + ProblemException.abbreviate(text.get()) + "'.");
     }
 
     /** Returns the other parameters after a question mark, for forwarding. */

@@ -49,9 +49,8 @@ public record RequestKeys(Query query, Supplier<Numbering> numbering) {
         return query.number(DB, 0, Database.COUNT - 1, 0);
     }
 
-    /** Returns the stored key for the rest of the raw path after the route's part, percent-decoded once. */
-    public Bytes inPath(String rawPath, String route) {
-        String raw = rawPath.substring(route.length());
+    /** Returns the stored key for the part of a path that follows its route, percent-decoded once. */
+    public Bytes inPath(String raw) {
         if (raw.indexOf('#') >= 0) {
             throw ProblemException.badRequest("The path contains '#'. In a key, encode it as %23.");
         }

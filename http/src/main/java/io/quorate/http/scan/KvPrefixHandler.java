@@ -12,7 +12,6 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.ClientRequest;
-import io.quorate.core.port.WorkerService;
 import io.quorate.core.scan.AtomicPage;
 import io.quorate.core.scan.CountRequests;
 import io.quorate.core.scan.CountScan;
@@ -23,7 +22,6 @@ import io.quorate.core.scan.OmittedValues;
 import io.quorate.core.scan.PartitionScans;
 import io.quorate.http.exchange.DatabaseHints;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.HttpSettings;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.kv.Representations;
 import io.quorate.http.message.Cursors;
@@ -37,9 +35,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
@@ -52,10 +50,10 @@ public final class KvPrefixHandler {
     /** The same for listings of one partition, which need little memory. Each request for a lock makes one. */
     private static final int MAX_TAGGED_LISTINGS = 32;
 
-    public static final List<String> LIST_PARAMETERS =
+    private static final List<String> LIST_PARAMETERS =
             List.of(RequestKeys.DB, "prefix", "limit", "cursor", "values", "count", "delimiters");
 
-    public static final List<String> DELETE_PARAMETERS =
+    private static final List<String> DELETE_PARAMETERS =
             List.of(RequestKeys.DB, "prefix", "limit", "cursor", "confirm");
 
     /** The preference for a count that scans nothing, but may include expired keys. */
@@ -63,16 +61,10 @@ public final class KvPrefixHandler {
 
     private static final String LINEARIZABLE = "linearizable";
     private static final int DEFAULT_LIMIT = 1_000;
+    private static final ScanOutcome ABANDONED = new ScanOutcome.NotServed(Problem.DEADLINE, "the client has gone");
 
-    private final WorkerService service;
-    private final HttpSettings settings;
     private int inFlight;
     private int taggedListings;
-
-    public KvPrefixHandler(WorkerService service, HttpSettings settings) {
-        this.service = service;
-        this.settings = settings;
-    }
 
     /** A request, and the keys that it selects. */
     private record Request(WorkerCalls calls, RequestKeys keys, KeyPrefix prefix) {
@@ -84,25 +76,21 @@ public final class KvPrefixHandler {
             return keys.query();
         }
 
-        /** Passes on a hint if nothing was found from the first key on. */
-        void hint(boolean isEmpty, Consumer<Optional<String>> next) {
+        /** Adds a hint if nothing was found from the first key on. */
+        void respond(boolean isEmpty, Consumer<JsonGenerator> members) {
             boolean isWanted =
                     isEmpty && keys.isDefault() && query().text("cursor").isEmpty();
-            new DatabaseHints(calls, isWanted).ofPrefix(prefix, next);
-        }
-
-        void respond(boolean isEmpty, Consumer<JsonGenerator> members) {
-            hint(
-                    isEmpty,
-                    hint -> exchange().json(200, json -> {
-                        members.accept(json);
-                        hint.ifPresent(text -> json.writeStringProperty("hint", text));
-                    }));
+            new DatabaseHints(calls, isWanted)
+                    .ofPrefix(
+                            prefix,
+                            hint -> exchange().json(200, json -> {
+                                members.accept(json);
+                                hint.ifPresent(text -> json.writeStringProperty("hint", text));
+                            }));
         }
     }
 
-    public void list(Exchange exchange) {
-        var calls = new WorkerCalls(service, settings, exchange);
+    public void list(WorkerCalls calls) {
         RequestKeys keys = calls.keys(LIST_PARAMETERS);
         Request request = new Request(calls, keys, keys.prefixOrAll());
         boolean withValues = keys.query().flag("values");
@@ -125,41 +113,38 @@ public final class KvPrefixHandler {
     }
 
     private void page(Request request, Cursors.Snapshot cursor, Supplier<MergedScan> scans) {
+        WorkerCalls calls = request.calls();
         Bytes prefix = request.prefix().stored();
-        int partitions = service.map().partitions();
-        boolean isTagged = partitions > 0 && taggedListings < MAX_TAGGED_LISTINGS && Partitioning.hasHashTag(prefix);
-        if (!isTagged) {
-            admitScan();
-        }
-        IntConsumer count = isTagged ? change -> taggedListings += change : change -> inFlight += change;
-        count.accept(1);
-        var page = new AtomicPage(request.calls(), service.map().partitioning(), prefix, scans, scan -> {
-            count.accept(-1);
+        Runnable release =
+                Partitioning.hasHashTag(prefix) && taggedListings < MAX_TAGGED_LISTINGS ? admitTagged() : admit();
+        var page = new AtomicPage(calls, calls.partitioning(), prefix, scans, scan -> {
+            release.run();
             respond(request, cursor, scan);
         });
-        page.start(TimeUnit.MILLISECONDS.toNanos(settings.requestTimeoutMillis()));
+        page.start(TimeUnit.MILLISECONDS.toNanos(calls.settings().requestTimeoutMillis()));
     }
 
     private void pageOfSnapshot(Request request, Cursors.Snapshot cursor, Supplier<MergedScan> scans) {
+        WorkerCalls calls = request.calls();
         if (!request.query().flag("values")) {
             throw ProblemException.badRequest("A snapshot requires values=true.");
         }
-        Partitioning partitioning = admitScan();
-        if (cursor.isNew()) {
-            inFlight++;
-            new AtomicSnapshot(request.calls(), partitioning)
-                    .take(request.prefix().stored(), settings.requestTimeoutMillis(), (taken, scan) -> {
-                        inFlight--;
-                        respond(request, taken, scan);
-                    });
-            return;
-        }
         MergedScan scan = scans.get();
-        run(
-                request,
-                scan,
-                part -> cursor.request(part, partitioning.partitions()),
-                () -> respond(request, cursor, scan));
+        Runnable release = admit();
+        BiConsumer<Cursors.Snapshot, MergedScan> respond = (snapshot, result) -> {
+            release.run();
+            respond(request, snapshot, result);
+        };
+        if (cursor.isNew()) {
+            new AtomicSnapshot(calls, calls.partitioning())
+                    .take(request.prefix().stored(), calls.settings().requestTimeoutMillis(), respond);
+        } else {
+            run(
+                    calls,
+                    scan,
+                    part -> cursor.request(part, calls.partitioning().partitions()),
+                    () -> respond.accept(cursor, scan));
+        }
     }
 
     private void count(Request request) {
@@ -167,9 +152,7 @@ public final class KvPrefixHandler {
                 .anyMatch(name -> request.query().text(name).isPresent())) {
             throw ProblemException.badRequest("count=true cannot be combined with limit, cursor or delimiters.");
         }
-        if (String.valueOf(request.exchange().header("Prefer")).contains(APPROXIMATE)
-                && request.prefix().name().isEmpty()
-                && service.map().partitions() > 0) {
+        if (request.exchange().prefers(APPROXIMATE) && request.prefix().name().isEmpty()) {
             maintainedCount(request);
         } else {
             scannedCount(request);
@@ -180,7 +163,7 @@ public final class KvPrefixHandler {
         KeyPrefix prefix = request.prefix();
         List<ClientRequest.Count> requests = new ArrayList<>();
         for (int partition :
-                PartitionScans.partitionsWith(prefix.stored(), service.map().partitioning())) {
+                PartitionScans.partitionsWith(prefix.stored(), request.calls().partitioning())) {
             requests.add(new ClientRequest.Count(partition, prefix.database(), false));
         }
         CountRequests.send(requests, request.calls()::send, replies -> {
@@ -200,34 +183,31 @@ public final class KvPrefixHandler {
     private void scannedCount(Request request) {
         KeyPrefix prefix = request.prefix();
         // A leader of release 0.6.0 counts an internal record at the start of each unsharded database.
-        boolean needsKeys = service.level() <= FeatureLevel.V0_6
+        boolean needsKeys = request.calls().service().level() <= FeatureLevel.V0_6
                 && prefix.name().isEmpty()
                 && !prefix.equals(KeyPrefix.of(Database.SHARDED));
         var scan = new CountScan(
-                admitScan(),
+                request.calls().partitioning(),
                 prefix.stored(),
                 needsKeys ? ScanDetail.KEYS : ScanDetail.COUNT,
                 new DatabaseFilter(prefix));
-        run(request, scan, ClientRequest.Scan::new, () -> {
+        Runnable release = admit();
+        run(request.calls(), scan, ClientRequest.Scan::new, () -> {
+            release.run();
             throwIfFailed(scan.failure());
             request.exchange().with(KvHeaders.CONSISTENCY, LINEARIZABLE);
             request.respond(scan.count() == 0, json -> json.writeNumberProperty("count", scan.count()));
         });
     }
 
-    private Supplier<MergedScan> scans(Request request, Optional<String> cursor, ScanDetail detail) {
+    private static Supplier<MergedScan> scans(Request request, Optional<String> cursor, ScanDetail detail) {
         KeyPrefix prefix = request.prefix();
         int limit = request.query().number("limit", 1, ScanRequest.MAX_LIMIT, DEFAULT_LIMIT);
         Bytes from = Cursors.next(cursor);
         Delimiters delimiters = delimiters(request.query());
+        Partitioning partitioning = request.calls().partitioning();
         return () -> new MergedScan(
-                service.map().partitioning(),
-                prefix.stored(),
-                from,
-                limit,
-                detail,
-                delimiters,
-                new DatabaseFilter(prefix));
+                partitioning, prefix.stored(), from, limit, detail, delimiters, new DatabaseFilter(prefix));
     }
 
     private static Delimiters delimiters(Query query) {
@@ -281,8 +261,7 @@ public final class KvPrefixHandler {
         }
     }
 
-    public void delete(Exchange exchange) {
-        var calls = new WorkerCalls(service, settings, exchange);
+    public void delete(WorkerCalls calls) {
         RequestKeys keys = calls.keys(DELETE_PARAMETERS);
         Request request = new Request(calls, keys, keys.prefix());
         Query query = keys.query();
@@ -291,46 +270,53 @@ public final class KvPrefixHandler {
                     "This request deletes every key with the prefix. Add confirm=yes to proceed. Nothing"
                             + " was deleted.");
         }
-        Supplier<MergedScan> scans = scans(request, query.text("cursor"), ScanDetail.KEYS);
-        admitScan();
-        MergedScan scan = scans.get();
-        run(request, scan, ClientRequest.Scan::new, () -> deleteAll(request, scan));
-    }
-
-    private void deleteAll(Request request, MergedScan scan) {
-        if (!request.exchange().isOpen()) {
-            return;
-        }
-        if (scan.records().isEmpty() && scan.failure().isPresent()) {
-            request.exchange().with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
-            throwIfFailed(scan.failure());
-        }
-        Bytes from = Cursors.next(request.query().text("cursor"));
-        request.hint(scan.records().isEmpty(), hint -> {
-            inFlight++;
-            new PrefixDeletion(request.calls(), from, scan.records(), scan.next(), hint, () -> inFlight--).advance();
+        MergedScan scan = scans(request, query.text("cursor"), ScanDetail.KEYS).get();
+        Runnable release = admit();
+        run(calls, scan, ClientRequest.Scan::new, () -> {
+            Optional<ScanOutcome.NotServed> failure =
+                    scan.failure().filter(_ -> scan.records().isEmpty() || calls.isAbandoned());
+            if (failure.isPresent()) {
+                release.run();
+                calls.exchange().with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
+                throwIfFailed(failure);
+            }
+            Consumer<Consumer<JsonGenerator>> respond =
+                    members -> request.respond(scan.records().isEmpty(), members);
+            new PrefixDeletion(calls, Cursors.next(query.text("cursor")), scan, release, respond).advance();
         });
     }
 
-    private void run(
-            Request request, PartitionScans scans, Function<ScanRequest, ClientRequest> requests, Runnable onEnd) {
-        inFlight++;
-        new ScanDriver(request.calls(), scans, requests, () -> {
-                    inFlight--;
-                    onEnd.run();
-                })
-                .advance();
+    /** Issues the scans of partitions until their result is complete, one fails or the client disconnects. */
+    private static void run(
+            WorkerCalls calls, PartitionScans scans, Function<ScanRequest, ClientRequest> requests, Runnable onEnd) {
+        for (ScanRequest request : scans.nextRequests()) {
+            calls.send(requests.apply(request), reply -> {
+                if (!scans.isFinished()) {
+                    scans.onReply(request.partition(), calls.isAbandoned() ? ABANDONED : Cursors.Snapshot.page(reply));
+                    if (scans.isFinished()) {
+                        onEnd.run();
+                    } else {
+                        run(calls, scans, requests, onEnd);
+                    }
+                }
+            });
+        }
     }
 
-    /** Returns the partitioning. Rejects the request if it is unknown or too many scans are in flight. */
-    private Partitioning admitScan() {
-        Partitioning partitioning = WorkerCalls.partitioning(service);
+    /** Counts a scan until the returned step runs, or rejects the request. */
+    private Runnable admit() {
         if (inFlight >= MAX_SCANS) {
             throw ProblemException.of(
                     Problem.OVERLOADED,
                     "This worker is already running " + MAX_SCANS + " cluster-wide scans. Retry later.");
         }
-        return partitioning;
+        inFlight++;
+        return () -> inFlight--;
+    }
+
+    private Runnable admitTagged() {
+        taggedListings++;
+        return () -> taggedListings--;
     }
 
     private static void throwIfFailed(Optional<ScanOutcome.NotServed> failure) {

@@ -4,17 +4,18 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Outcome;
-import io.quorate.api.Problem;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.scan.MergedScan;
 import io.quorate.http.exchange.WorkerCalls;
+import io.quorate.http.kv.WriteResponses;
 import io.quorate.http.message.Cursors;
 import io.quorate.http.message.KvHeaders;
-import io.quorate.http.message.ProblemException;
 import io.quorate.http.message.Problems;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Deletes one page of keys with concurrent single-key writes. It is not atomic, so the response has counts and a cursor
@@ -28,31 +29,25 @@ final class PrefixDeletion {
     private final Deque<KeyedRecord> remaining;
     private final Bytes from;
     private final Optional<Bytes> next;
-    private final Optional<String> hint;
+    private final Consumer<Consumer<JsonGenerator>> respond;
     private int inFlight;
     private boolean ended;
     private int deleted;
     private int unknown;
-    private Optional<ProblemException> failure = Optional.empty();
+    private Optional<Outcome> failure = Optional.empty();
 
     /**
-     * @param from the lower bound of this page
-     * @param keys in ascending order
-     * @param next the lower bound of the next page
+     * @param from the lower bound of the page
+     * @param respond receives the members of a successful response
      */
     PrefixDeletion(
-            WorkerCalls calls,
-            Bytes from,
-            List<KeyedRecord> keys,
-            Optional<Bytes> next,
-            Optional<String> hint,
-            Runnable onEnd) {
+            WorkerCalls calls, Bytes from, MergedScan page, Runnable onEnd, Consumer<Consumer<JsonGenerator>> respond) {
         this.calls = calls;
         this.from = from;
-        this.remaining = new ArrayDeque<>(keys);
-        this.next = next;
-        this.hint = hint;
+        this.remaining = new ArrayDeque<>(page.records());
+        this.next = page.next();
         this.onEnd = onEnd;
+        this.respond = respond;
     }
 
     void advance() {
@@ -73,32 +68,29 @@ final class PrefixDeletion {
     }
 
     private void count(Outcome outcome) {
-        switch (outcome) {
-            case Outcome.Applied applied -> deleted += applied.existed() ? 1 : 0;
-            case Outcome.ConditionFailed _ ->
-                throw new IllegalStateException("an unconditional delete failed a condition");
-            case Outcome.NotApplied(Problem problem, String detail) ->
-                failure = failure.or(() -> Optional.of(ProblemException.of(problem, detail)));
-            case Outcome.Unknown(String detail, boolean _) -> {
-                unknown++;
-                failure = failure.or(() -> Optional.of(ProblemException.of(Problem.DEADLINE, detail)));
-            }
+        if (outcome instanceof Outcome.Applied applied) {
+            deleted += applied.existed() ? 1 : 0;
+        } else {
+            unknown += outcome instanceof Outcome.Unknown ? 1 : 0;
+            failure = failure.or(() -> Optional.of(outcome));
         }
     }
 
     private void respond() {
         if (failure.isPresent() && deleted == 0) {
             String outcome = unknown > 0 ? Problems.UNKNOWN : Problems.NOT_APPLIED;
-            calls.exchange().with(KvHeaders.OUTCOME, outcome).reject(failure.get(), outcome, _ -> {});
+            calls.exchange()
+                    .with(KvHeaders.OUTCOME, outcome)
+                    .reject(WriteResponses.problem(failure.get()), outcome, _ -> {});
             return;
         }
         Optional<Bytes> resumeAt = failure.isPresent() ? Optional.of(from) : next;
-        calls.exchange().json(200, json -> {
+        respond.accept(json -> {
             json.writeNumberProperty("deleted", deleted);
             json.writeNumberProperty("unknown", unknown);
             resumeAt.ifPresent(cursor -> json.writeStringProperty("cursor", Cursors.ofNext(cursor)));
-            failure.ifPresent(rejection -> json.writeStringProperty("detail", rejection.detail()));
-            hint.ifPresent(text -> json.writeStringProperty("hint", text));
+            failure.map(WriteResponses::problem)
+                    .ifPresent(rejection -> json.writeStringProperty("detail", rejection.detail()));
         });
     }
 }

@@ -3,7 +3,6 @@ package io.quorate.http.search;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.key.Database;
-import io.quorate.core.port.WorkerService;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.Reply;
@@ -20,7 +19,7 @@ import java.util.function.Consumer;
 
 /** {@code GET /indexes} and {@code POST /search}, in the Redis database that the parameter {@code db} names. */
 public final class SearchHandler {
-    public static final List<String> PARAMETERS = List.of(RequestKeys.DB);
+    private static final List<String> PARAMETERS = List.of(RequestKeys.DB);
 
     /** Fits a vector with the most dimensions. */
     public static final int MAX_BODY_BYTES = 1 << 20;
@@ -33,34 +32,35 @@ public final class SearchHandler {
 
     private final CollectionExecutor executor;
 
-    public SearchHandler(WorkerService service, HttpSettings settings) {
+    public SearchHandler(HttpSettings settings) {
 
-        this.executor = new CollectionExecutor(service, settings);
+        this.executor = new CollectionExecutor(settings);
     }
 
-    public void indexes(Exchange exchange) {
-        Database database = database(exchange);
-        run(exchange, database, LIST, reply -> {
+    public void indexes(WorkerCalls calls) {
+        Database database = database(calls);
+        run(calls, database, LIST, reply -> {
             List<Reply> names = SearchJson.items(reply);
             List<Arguments> infos = names.stream()
                     .map(name -> new Arguments(List.of(INFO, SearchJson.bytes(name))))
                     .toList();
             Consumer<Reply> respond = all -> executor.respond(
-                    exchange,
+                    calls.exchange(),
                     Reply.size(all),
                     MAX_INLINE_BYTES,
                     json -> SearchJson.indexes(json, names, SearchJson.items(all)));
             if (infos.isEmpty()) {
                 respond.accept(Reply.array());
             } else {
-                run(exchange, database, AtomicCommand.transaction(infos, Map.of()), respond);
+                run(calls, database, AtomicCommand.transaction(infos, Map.of()), respond);
             }
         });
     }
 
-    public void search(Exchange exchange) {
+    public void search(WorkerCalls calls) {
+        Exchange exchange = calls.exchange();
         exchange.requireJson();
-        Database database = database(exchange);
+        Database database = database(calls);
         Consumer<Reply> respond = reply -> executor.respond(
                 exchange, Reply.size(reply), MAX_INLINE_BYTES, json -> SearchJson.results(json, reply));
         exchange.readBody(
@@ -70,16 +70,13 @@ public final class SearchHandler {
                         body.length(),
                         MAX_INLINE_BYTES,
                         () -> SearchRequest.toCommand(body),
-                        command -> run(exchange, database, command, respond)));
+                        command -> run(calls, database, command, respond)));
     }
 
     /** The default is database 0, because the sharded one has no indexes. */
-    private Database database(Exchange exchange) {
-        WorkerCalls calls = executor.calls(exchange);
+    private static Database database(WorkerCalls calls) {
         int number = calls.keys(PARAMETERS).number();
-        if (calls.service().map().partitions() == 0) {
-            throw ProblemException.withoutMap();
-        }
+        var _ = calls.partitioning();
         Database database = calls.numbering().database(number);
         if (database.isSharded()) {
             throw ProblemException.badRequest("Database " + number
@@ -90,9 +87,9 @@ public final class SearchHandler {
     }
 
     /** Passes on the RESP3 form of the reply, which names its parts. */
-    private void run(Exchange exchange, Database database, AtomicCommand command, Consumer<Reply> next) {
+    private void run(WorkerCalls calls, Database database, AtomicCommand command, Consumer<Reply> next) {
         executor.read(
-                exchange,
+                calls,
                 database,
                 command,
                 error -> problem(command, error),

@@ -1,8 +1,6 @@
 package io.quorate.http.watch;
 
 import io.quorate.api.Bytes;
-import io.quorate.api.Lifetime;
-import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.FeatureLevel;
@@ -30,7 +28,7 @@ public final class WatchHandler {
     /** The long-poll timeout of a partition. */
     private static final int WAIT_MILLIS = 10_000;
 
-    public static final List<String> PARAMETERS = List.of(RequestKeys.DB, "prefix", "from", "values", "duration");
+    private static final List<String> PARAMETERS = List.of(RequestKeys.DB, "prefix", "from", "values", "duration");
     private static final CharSequence LAST_EVENT_ID = HttpHeaders.createOptimized("Last-Event-ID");
 
     private final WatchScheduler scheduler;
@@ -48,36 +46,14 @@ public final class WatchHandler {
             calls.authorize("watch", prefix);
         }
         boolean withValues = query.text("values").isEmpty() || query.flag("values");
-        long durationMillis = durationMillis(query);
+        long durationMillis = query.millis("duration", Long.MAX_VALUE, "ms, s (default), m, h or d", Record.NEVER);
         WatchScope scope = scope(calls.service(), prefix.stored());
         // A leader of release 0.6.0 also sends the changes of other databases, which the stream drops.
         Bytes sent = calls.service().level() > FeatureLevel.V0_6 ? prefix.encode() : prefix.stored();
         ClusterWatch watch = new ClusterWatch(scope, sent, position(exchange, query, scope), WAIT_MILLIS);
         WatchFormat format = WatchFormat.negotiate(exchange.header(HttpHeaders.ACCEPT));
-        WatchStream.Options options = new WatchStream.Options(
-                keys, prefix, format, withValues, durationMillis, () -> mayContinue(exchange, prefix));
+        WatchStream.Options options = new WatchStream.Options(keys, prefix, format, withValues, durationMillis);
         scheduler.add(new WatchStream(calls, watch, options, scheduler));
-    }
-
-    private static boolean mayContinue(Exchange exchange, KeyPrefix prefix) {
-        boolean allowed = exchange.permissions().canRead(prefix);
-        if (!allowed) {
-            exchange.auditForbidden();
-        }
-        return allowed;
-    }
-
-    /** Returns {@link Record#NEVER} for an unlimited watch. */
-    private static long durationMillis(Query query) {
-        Optional<String> text = query.text("duration");
-        if (text.isEmpty()) {
-            return Record.NEVER;
-        }
-        if (LifetimeText.parse(text.get()).orElse(Lifetime.FOREVER) instanceof Lifetime.For(long millis)) {
-            return millis;
-        }
-        throw ProblemException.badRequest("duration must be an integer with the unit ms, s (default), m, h or d, not '"
-                + ProblemException.abbreviate(text.get()) + "'.");
     }
 
     /** Returns the partitions to watch, or rejects the request if they would exceed a limit. */

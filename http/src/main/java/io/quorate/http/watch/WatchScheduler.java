@@ -87,7 +87,11 @@ public final class WatchScheduler {
     /** Schedules a watch that may have output for the next event loop iteration. */
     void scheduleWrite(WatchStream watch) {
         writable.add(watch);
-        if (!isScheduled) {
+        schedule();
+    }
+
+    private void schedule() {
+        if (!isScheduled && !writable.isEmpty()) {
             isScheduled = true;
             context.runOnContext(_ -> writeRound());
         }
@@ -102,10 +106,7 @@ public final class WatchScheduler {
             }
             left -= write(watch);
         }
-        if (!writable.isEmpty() && !isScheduled) {
-            isScheduled = true;
-            context.runOnContext(_ -> writeRound());
-        }
+        schedule();
     }
 
     private int write(WatchStream watch) {

@@ -17,7 +17,6 @@ import io.quorate.http.message.RequestKeys;
 import io.vertx.core.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,17 +29,8 @@ final class WatchStream {
 
     private static final int HEARTBEAT_TICKS = 20;
 
-    /**
-     * @param durationMillis the time after which the watch ends
-     * @param allowed whether the client is still authorized to read the keys
-     */
-    record Options(
-            RequestKeys keys,
-            KeyPrefix prefix,
-            WatchFormat format,
-            boolean withValues,
-            long durationMillis,
-            BooleanSupplier allowed) {}
+    /** @param durationMillis the time after which the watch ends */
+    record Options(RequestKeys keys, KeyPrefix prefix, WatchFormat format, boolean withValues, long durationMillis) {}
 
     private final WorkerCalls calls;
     private final Exchange exchange;
@@ -71,12 +61,10 @@ final class WatchStream {
         }
         for (WatchRequest request : watch.nextRequests()) {
             scheduler.requestsInFlight(1);
-            calls.service()
-                    .as(exchange.caller())
-                    .send(
-                            new ClientRequest.Watch(request),
-                            calls.settings().requestTimeoutMillis() + request.waitMillis(),
-                            exchange.guarded(reply -> handleReply(request.partition(), (ClientReply.Watched) reply)));
+            calls.send(
+                    new ClientRequest.Watch(request),
+                    calls.settings().requestTimeoutMillis() + request.waitMillis(),
+                    reply -> handleReply(request.partition(), (ClientReply.Watched) reply));
         }
     }
 
@@ -166,7 +154,8 @@ final class WatchStream {
     }
 
     private void pollOrHeartbeat() {
-        if (!options.allowed().getAsBoolean()) {
+        if (!exchange.permissions().canRead(options.prefix())) {
+            exchange.auditForbidden();
             endWith(new WatchOutcome.NotServed(
                     Problem.FORBIDDEN, "Permission to read these keys has expired or was revoked."));
             return;

@@ -127,28 +127,31 @@ public final class WorkerHttp {
 
     /** The handlers authorize the individual keys. */
     private List<Route> dataRoutes(WatchHandler watch) {
-        var kv = new KvHandler(service, settings);
-        var prefixes = new KvPrefixHandler(service, settings);
-        var collections = new CollectionExecutor(service, settings);
+        var kv = new KvHandler(settings);
+        var prefixes = new KvPrefixHandler();
+        var collections = new CollectionExecutor(settings);
         var elements = new CollectionWrites(collections);
-        var search = new SearchHandler(service, settings);
+        var search = new SearchHandler(settings);
         return List.of(
-                get("/kv/{key}", AUTHENTICATED, kv::get),
-                put("/kv/{key}", AUTHENTICATED, kv::put),
-                post("/kv/{key}", AUTHENTICATED, kv::add),
-                patch("/kv/{key}", AUTHENTICATED, kv::patch),
-                delete("/kv/{key}", AUTHENTICATED, kv::delete),
+                get("/kv/{key}", AUTHENTICATED, withCalls(kv::get)),
+                put("/kv/{key}", AUTHENTICATED, withCalls(kv::put)),
+                post("/kv/{key}", AUTHENTICATED, withCalls(kv::add)),
+                patch("/kv/{key}", AUTHENTICATED, withCalls(kv::patch)),
+                delete("/kv/{key}", AUTHENTICATED, withCalls(kv::delete)),
                 post("/batch", AUTHENTICATED, withCalls(BatchHandler::handle)),
                 post("/sessions", AUTHENTICATED, withCalls(SessionHandler::handle)),
-                get("/kv", AUTHENTICATED, prefixes::list),
-                delete("/kv", AUTHENTICATED, prefixes::delete),
-                get("/collections/{key}", AUTHENTICATED, exchange -> CollectionReads.handle(exchange, collections)),
-                put("/collections/{key}", AUTHENTICATED, elements::handle),
-                post("/collections/{key}", AUTHENTICATED, elements::edit),
+                get("/kv", AUTHENTICATED, withCalls(prefixes::list)),
+                delete("/kv", AUTHENTICATED, withCalls(prefixes::delete)),
+                get(
+                        "/collections/{key}",
+                        AUTHENTICATED,
+                        withCalls(calls -> CollectionReads.handle(calls, collections))),
+                put("/collections/{key}", AUTHENTICATED, withCalls(elements::handle)),
+                post("/collections/{key}", AUTHENTICATED, withCalls(elements::edit)),
                 getWithoutHead("/watch", AUTHENTICATED, withCalls(watch::handle)),
-                get("/indexes", AUTHENTICATED, search::indexes),
+                get("/indexes", AUTHENTICATED, withCalls(search::indexes)),
                 get("/indexes/definitions", AUTHENTICATED, withCalls(DefinitionsHandler::indexes)),
-                post("/search", AUTHENTICATED, search::search),
+                post("/search", AUTHENTICATED, withCalls(search::search)),
                 get("/functions", AUTHENTICATED, withCalls(DefinitionsHandler::functions)),
                 put("/functions", AUTHENTICATED, withCalls(DefinitionsHandler::putFunctions)),
                 post("/request", AUTHENTICATED, this::withLongUrl),
