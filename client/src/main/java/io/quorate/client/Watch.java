@@ -2,8 +2,8 @@ package io.quorate.client;
 
 import io.quorate.client.stream.ResumingWatch;
 import java.util.Iterator;
-import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A blocking stream of changes to keys.
@@ -26,34 +26,22 @@ import java.util.Optional;
  */
 public final class Watch implements Iterable<WatchEvent>, AutoCloseable {
     private final ResumingWatch watch;
-    private final Events events = new Events();
+    private final Iterator<WatchEvent> events = Stream.generate(this::take)
+            .takeWhile(Optional::isPresent)
+            .map(Optional::orElseThrow)
+            .iterator();
 
     Watch(ResumingWatch watch) {
         this.watch = watch;
     }
 
-    private final class Events implements Iterator<WatchEvent> {
-        private Optional<WatchEvent> ahead = Optional.empty();
-
-        @Override
-        public boolean hasNext() {
-            try {
-                ahead = ahead.isPresent() ? ahead : watch.take();
-            } catch (InterruptedException e) {
-                watch.close();
-                Thread.currentThread().interrupt();
-            }
-            return ahead.isPresent();
-        }
-
-        @Override
-        public WatchEvent next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("the watch is closed");
-            }
-            WatchEvent next = ahead.orElseThrow();
-            ahead = Optional.empty();
-            return next;
+    private Optional<WatchEvent> take() {
+        try {
+            return watch.take();
+        } catch (InterruptedException e) {
+            watch.close();
+            Thread.currentThread().interrupt();
+            return Optional.empty();
         }
     }
 

@@ -13,10 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 
 /**
  * Runs one bulk write. Commands are grouped by partition, so that each request goes to its leader and becomes one log
@@ -84,12 +86,9 @@ public final class BulkWriter {
             Thread.currentThread().interrupt();
             return List.of(items);
         }
-        Map<Integer, List<Item>> byPartition = new LinkedHashMap<>();
-        for (Item item : items) {
-            byPartition
-                    .computeIfAbsent(routes.partition(item.key).orElse(0), any -> new ArrayList<>())
-                    .add(item);
-        }
+        Map<OptionalInt, List<Item>> byPartition = items.stream()
+                .collect(Collectors.groupingBy(
+                        item -> routes.partition(item.key), LinkedHashMap::new, Collectors.toList()));
         List<List<Item>> groups = new ArrayList<>();
         List<Item> mixed = new ArrayList<>();
         for (List<Item> group : byPartition.values()) {

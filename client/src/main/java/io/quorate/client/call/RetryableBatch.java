@@ -111,10 +111,8 @@ final class RetryableBatch implements Retryable<List<BatchItemResult>> {
             onResponse(response);
         } else if (reply instanceof WireReply.NotSent notSent) {
             items.forEach(item -> item.state.onNotSent(notSent.detail()));
-        } else if (reply instanceof WireReply.Lost lost) {
-            items.forEach(item -> item.onLost(lost.detail()));
-        } else if (reply instanceof WireReply.TooLarge tooLarge) {
-            items.forEach(item -> item.onLost("the response to the batch exceeds " + tooLarge.limitBytes() + " bytes"));
+        } else {
+            items.forEach(item -> item.onLost(ProblemBody.refusalOf(reply).detail()));
         }
         return items.stream().allMatch(item -> item.result.isPresent()) ? Optional.of(finalResult()) : Optional.empty();
     }

@@ -90,8 +90,7 @@ public final class HttpTransport implements Transport, StreamTransport {
     public OpenResult open(Address address, WireRequest request, long timeoutMillis, int maxBodyBytes, int maxLineBytes)
             throws InterruptedException {
         BodyHandler<OpenResult> bodyHandler = head -> head.statusCode() == OK
-                ? BodySubscribers.mapping(
-                        new StreamedBody(), body -> new OpenResult.Lines(new StreamedLines(body, maxLineBytes)))
+                ? new StreamedLines(maxLineBytes)
                 : BodySubscribers.mapping(new BoundedBody(head, maxBodyBytes), OpenResult.Failed::new);
         Exchange<OpenResult> exchange;
         try {

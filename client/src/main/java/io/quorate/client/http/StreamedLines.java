@@ -1,40 +1,103 @@
 package io.quorate.client.http;
 
 import io.quorate.api.Bytes;
-import io.quorate.client.http.StreamedBody.Chunk;
 import java.io.ByteArrayOutputStream;
+import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow.Subscription;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Splits a body into lines as its bytes arrive. Bytes after the last newline are discarded. */
-final class StreamedLines implements LineStream {
-    private final StreamedBody body;
+/**
+ * Splits a response body into lines as its bytes arrive, and discards those after the last newline. It stops reading from the
+ * connection while {@link #MAX_CHUNKS_AHEAD} chunks are queued.
+ */
+final class StreamedLines implements BodySubscriber<StreamTransport.OpenResult>, LineStream {
+    /** The read-ahead limit. A chunk is the result of one socket read, about 16 KiB. */
+    static final int MAX_CHUNKS_AHEAD = 8;
+
+    /** @param end present after the last byte */
+    private record Chunk(List<ByteBuffer> buffers, Optional<String> end) {}
+
+    /** Has room for the requested chunks and two ends. */
+    private final BlockingQueue<Chunk> chunks = new LinkedBlockingQueue<>(MAX_CHUNKS_AHEAD + 2);
+
     private final int maxLineBytes;
     private final Deque<ByteBuffer> arrived = new ArrayDeque<>();
     private ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
+    private @Nullable Subscription subscription;
+    private boolean closed;
 
-    StreamedLines(StreamedBody body, int maxLineBytes) {
-        this.body = body;
+    StreamedLines(int maxLineBytes) {
         this.maxLineBytes = maxLineBytes;
+    }
+
+    @Override
+    public CompletionStage<StreamTransport.OpenResult> getBody() {
+        return CompletableFuture.completedFuture(new StreamTransport.OpenResult.Lines(this));
+    }
+
+    @Override
+    public synchronized void onSubscribe(Subscription given) {
+        subscription = given;
+        if (closed) {
+            given.cancel();
+        } else {
+            given.request(MAX_CHUNKS_AHEAD);
+        }
+    }
+
+    @Override
+    public void onNext(List<ByteBuffer> buffers) {
+        chunks.add(new Chunk(buffers, Optional.empty()));
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+        ended(Optional.ofNullable(failure.getMessage()).orElse("the connection was lost"));
+    }
+
+    @Override
+    public void onComplete() {
+        ended("the response ended");
+    }
+
+    private void ended(String detail) {
+        chunks.add(new Chunk(List.of(), Optional.of(detail)));
     }
 
     @Override
     public Line next(long idleTimeoutMillis) throws InterruptedException {
         while (true) {
-            while (!arrived.isEmpty()) {
+            for (; !arrived.isEmpty(); arrived.removeFirst()) {
                 Optional<Line> line = readLine(arrived.getFirst());
                 if (line.isPresent()) {
                     return line.get();
                 }
-                arrived.removeFirst();
             }
-            Chunk chunk = body.next(idleTimeoutMillis);
-            if (chunk instanceof Chunk.End end) {
-                return new Line.Ended(end.detail());
+            Chunk chunk = chunks.poll(idleTimeoutMillis, TimeUnit.MILLISECONDS);
+            if (chunk == null || chunk.end().isPresent()) {
+                return new Line.Ended(
+                        chunk == null
+                                ? "no data was received for " + idleTimeoutMillis + " ms"
+                                : chunk.end().get());
             }
-            arrived.addAll(((Chunk.Data) chunk).buffers());
+            requestNext();
+            arrived.addAll(chunk.buffers());
+        }
+    }
+
+    private synchronized void requestNext() {
+        if (subscription != null && !closed) {
+            subscription.request(1);
         }
     }
 
@@ -66,7 +129,14 @@ final class StreamedLines implements LineStream {
     }
 
     @Override
-    public void close() {
-        body.close();
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            if (subscription != null) {
+                subscription.cancel();
+            }
+            chunks.clear();
+            ended("closed");
+        }
     }
 }

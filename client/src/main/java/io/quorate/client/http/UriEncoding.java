@@ -17,21 +17,12 @@ public final class UriEncoding {
         StringBuilder encoded = new StringBuilder(bytes.length() + 16);
         for (int i = 0; i < bytes.length(); i++) {
             int c = bytes.at(i) & 0xFF;
-            if (isUnreserved(c)) {
+            if (c < 0x80 && (Character.isLetterOrDigit(c) || "-_~".indexOf(c) >= 0)) {
                 encoded.append((char) c);
             } else {
                 HEX.toHexDigits(encoded.append('%'), (byte) c);
             }
         }
         return encoded.toString();
-    }
-
-    private static boolean isUnreserved(int c) {
-        return (c >= 'a' && c <= 'z')
-                || (c >= 'A' && c <= 'Z')
-                || (c >= '0' && c <= '9')
-                || c == '-'
-                || c == '_'
-                || c == '~';
     }
 }

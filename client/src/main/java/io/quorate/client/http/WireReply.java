@@ -22,7 +22,7 @@ public sealed interface WireReply {
 
         /** Returns the body as JSON, or a JSON null if it is malformed. */
         public Json json() {
-            return JsonReader.read(body).orElseGet(Json.Null::new);
+            return JsonReader.read(body).orElse(Json.NULL);
         }
 
         /** Returns the revision from the {@code Quorate-Revision} header, or else from the ETag. */

@@ -1,6 +1,7 @@
 package io.quorate.client.json;
 
 import io.quorate.api.Bytes;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -11,15 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A strict RFC 8259 parser. It rejects trailing content, duplicate member names, lone surrogates, and nesting deeper
- * than {@link #MAX_DEPTH}.
+ * A strict RFC 8259 parser. It rejects trailing content, duplicate member names, lone surrogates, numbers of
+ * more than 100 digits, and nesting deeper than {@link #MAX_DEPTH}.
  *
  * <p>The caller limits the input size; the parsed value needs a small multiple of that.
  */
 public final class JsonReader {
     static final int MAX_DEPTH = 32;
 
-    private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9]\\d*+)(?:\\.\\d++)?(?:[eE][+-]?\\d++)?");
+    private static final Pattern NUMBER =
+            Pattern.compile("-?(?:0|[1-9]\\d{0,99})(?:\\.\\d{1,100})?(?:[eE][+-]?\\d{1,9})?");
     private static final int HEX_DIGITS = 4;
 
     private final String text;
@@ -33,7 +35,7 @@ public final class JsonReader {
     public static Optional<Json> read(Bytes bytes) {
         return bytes.asUtf8().flatMap(text -> {
             try {
-                return Optional.of(new JsonReader(text).document());
+                return Optional.of(new Json(new JsonReader(text).document()));
             } catch (MalformedException malformed) {
                 return Optional.empty();
             }
@@ -47,32 +49,32 @@ public final class JsonReader {
         }
     }
 
-    private Json document() throws MalformedException {
-        Json value = value(0);
+    private Object document() throws MalformedException {
+        Object value = value(0);
         skipSpace();
         require(at == text.length());
         return value;
     }
 
-    private Json value(int depth) throws MalformedException {
+    private Object value(int depth) throws MalformedException {
         skipSpace();
         return switch (peek()) {
             case '{' -> members(depth + 1);
             case '[' -> elements(depth + 1);
-            case '"' -> new Json.StringValue(string());
-            case 't' -> literal("true", new Json.Bool(true));
-            case 'f' -> literal("false", new Json.Bool(false));
-            case 'n' -> literal("null", new Json.Null());
+            case '"' -> string();
+            case 't' -> literal("true", true);
+            case 'f' -> literal("false", false);
+            case 'n' -> literal("null", Json.NULL.value());
             default -> number();
         };
     }
 
-    private Json members(int depth) throws MalformedException {
+    private Object members(int depth) throws MalformedException {
         require(depth <= MAX_DEPTH);
-        Map<String, Json> members = new LinkedHashMap<>();
+        Map<String, Object> members = new LinkedHashMap<>();
         at++;
         if (skipSpaceAnd('}')) {
-            return new Json.ObjectValue(members);
+            return members;
         }
         do {
             skipSpace();
@@ -82,34 +84,34 @@ public final class JsonReader {
             require(members.put(name, value(depth)) == null);
         } while (skipSpaceAnd(','));
         require(skipSpaceAnd('}'));
-        return new Json.ObjectValue(members);
+        return members;
     }
 
-    private Json elements(int depth) throws MalformedException {
+    private Object elements(int depth) throws MalformedException {
         require(depth <= MAX_DEPTH);
-        List<Json> elements = new ArrayList<>();
+        List<Object> elements = new ArrayList<>();
         at++;
         if (skipSpaceAnd(']')) {
-            return new Json.ArrayValue(elements);
+            return elements;
         }
         do {
             elements.add(value(depth));
         } while (skipSpaceAnd(','));
         require(skipSpaceAnd(']'));
-        return new Json.ArrayValue(elements);
+        return elements;
     }
 
-    private Json literal(String literal, Json value) throws MalformedException {
+    private Object literal(String literal, Object value) throws MalformedException {
         require(text.startsWith(literal, at));
         at += literal.length();
         return value;
     }
 
-    private Json number() throws MalformedException {
+    private Object number() throws MalformedException {
         Matcher number = NUMBER.matcher(text).region(at, text.length());
         require(number.lookingAt());
         at = number.end();
-        return new Json.NumberValue(number.group());
+        return new BigDecimal(number.group());
     }
 
     private String string() throws MalformedException {

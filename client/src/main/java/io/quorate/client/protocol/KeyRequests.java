@@ -189,7 +189,7 @@ public final class KeyRequests {
         }
         throw new IllegalArgumentException(
                 lifetime instanceof Lifetime.Keep
-                        ? "the HTTP API cannot retain the current TTL; specify a new one"
+                        ? "this call cannot retain the current TTL; specify a new one"
                         : "this call requires a TTL, not an absolute expiry time");
     }
 

@@ -6,8 +6,6 @@ import static io.quorate.client.json.RequiredMembers.required;
 import io.quorate.api.Bytes;
 import io.quorate.api.Consistency;
 import io.quorate.api.Element;
-import io.quorate.api.Lifetime;
-import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome.Served;
 import io.quorate.api.Record;
@@ -62,15 +60,10 @@ public final class ReadReplies {
         Value value = response.header(Header.STORED_TYPE)
                 .map(type -> Value.raw(response.body(), type))
                 .orElseGet(() -> new Value(response.body(), "", ValueForm.JSON));
-        return new ReadResult.Found(value, revision, timeToLive(response), served(response));
-    }
-
-    private static Optional<Duration> timeToLive(WireReply.Response response) {
-        return response.header(Header.TTL)
-                .flatMap(LifetimeText::parse)
-                .flatMap(lifetime -> lifetime instanceof Lifetime.For limited
-                        ? Optional.of(Duration.ofMillis(limited.millis()))
-                        : Optional.empty());
+        Optional<Duration> timeToLive = millis(response, Header.TTL).stream()
+                .mapToObj(Duration::ofMillis)
+                .findFirst();
+        return new ReadResult.Found(value, revision, timeToLive, served(response));
     }
 
     private static Served served(WireReply.Response response) {
@@ -81,7 +74,7 @@ public final class ReadReplies {
                         .flatMap(ReadReplies::consistency)
                         .orElse(Consistency.LINEARIZABLE),
                 response.header(Header.APPLIED).flatMap(Revision::parse).orElse(Revision.NONE),
-                response.header(Header.STALENESS).map(ReadReplies::millis).orElseGet(OptionalLong::empty));
+                millis(response, Header.STALENESS));
     }
 
     private static Optional<Consistency> consistency(String name) {
@@ -90,8 +83,8 @@ public final class ReadReplies {
                 .findFirst();
     }
 
-    private static OptionalLong millis(String text) {
-        Matcher millis = MILLIS.matcher(text);
+    private static OptionalLong millis(WireReply.Response response, String header) {
+        Matcher millis = MILLIS.matcher(response.header(header).orElse(""));
         return millis.matches() ? OptionalLong.of(Long.parseLong(millis.group(1))) : OptionalLong.empty();
     }
 
@@ -132,7 +125,7 @@ public final class ReadReplies {
     public static Optional<PageResult> page(Scope scope, WireReply.Response response, Optional<String> start) {
         return parse(response, members -> {
             Json body = members.json();
-            require(body.member("items").orElse(null) instanceof Json.ArrayValue);
+            require(body.member("items").orElse(Json.NULL).value() instanceof List);
             List<ListedKey> items = body.elements("items").stream()
                     .map(item -> listedKey(scope, item))
                     .toList();
@@ -179,7 +172,7 @@ public final class ReadReplies {
                         members.summary(),
                         members.revision(),
                         body.number("expiresMillis"),
-                        required(body.member("elements").map(Json::plain).flatMap(ElementJson::read)).stream()
+                        required(body.member("elements").map(Json::value).flatMap(ElementJson::read)).stream()
                                 .map(element -> withTtls ? element : withoutTtl(element))
                                 .toList(),
                         cursor(members)));

@@ -34,32 +34,18 @@ public final class WriteReplies {
     private WriteReplies() {}
 
     public static WriteReply<WriteResult> single(WireRequest request, WireReply.Response response) {
-        if (response.isSuccess()) {
-            boolean existed = request.method().equals("DELETE")
-                    ? response.header(Header.EXISTED).filter("true"::equals).isPresent()
-                    : response.status() == 200;
-            return applied(response.json(), response.revision(), existed);
+        if (!response.isSuccess()) {
+            return result(response.json(), Optional.of(ProblemBody.of(response)), response.revision());
         }
-        ProblemBody problem = ProblemBody.of(response);
-        if (isApplied(problem)) {
-            return tooFewAcks(response.json());
-        }
-        return fromProblem(
-                problem,
-                () -> new WriteResult.ConditionFailed(response.revision().orElse(Revision.NONE)),
-                WriteResult.NotApplied::new);
+        boolean existed = request.method().equals("DELETE")
+                ? response.header(Header.EXISTED).filter("true"::equals).isPresent()
+                : response.status() == 200;
+        return applied(response.json(), response.revision(), existed);
     }
 
     /** Whether the write was applied, but on fewer replicas than requested. */
     private static boolean isApplied(ProblemBody problem) {
         return problem.refusal().is(Problem.TOO_FEW_ACKS) && problem.outcome().equals(APPLIED);
-    }
-
-    private static WriteReply<WriteResult> tooFewAcks(Json body) {
-        return applied(
-                body,
-                body.text("revision").flatMap(Revision::parse),
-                body.bool("existed").orElse(false));
     }
 
     private static WriteReply<WriteResult> applied(Json body, Optional<Revision> revision, boolean existed) {
@@ -71,21 +57,20 @@ public final class WriteReplies {
 
     /** Parses the result of a write in a batch. */
     public static WriteReply<WriteResult> item(Json item) {
-        Optional<Revision> revision = item.text("revision").flatMap(Revision::parse);
-        Optional<ProblemBody> problem = ProblemBody.of(item);
-        if (problem.isPresent() && isApplied(problem.get())) {
-            return tooFewAcks(item);
-        }
-        if (problem.isPresent()) {
-            return fromProblem(
-                    problem.get(),
-                    () -> new WriteResult.ConditionFailed(revision.orElse(Revision.NONE)),
-                    WriteResult.NotApplied::new);
-        }
-        boolean existed = item.bool("existed").orElse(false);
-        return revision.<WriteReply<WriteResult>>map(
-                        written -> new Final<>(new WriteResult.Applied(written, existed, sum(item), Optional.empty())))
-                .orElseGet(() -> new InDoubt<>(NO_REVISION));
+        return result(item, ProblemBody.of(item), Optional.empty());
+    }
+
+    /** @param inHeaders the revision, unless the body has it */
+    private static WriteReply<WriteResult> result(
+            Json body, Optional<ProblemBody> problem, Optional<Revision> inHeaders) {
+        Optional<Revision> revision =
+                body.text("revision").flatMap(Revision::parse).or(() -> inHeaders);
+        return problem.isEmpty() || isApplied(problem.get())
+                ? applied(body, revision, body.bool("existed").orElse(false))
+                : fromProblem(
+                        problem.get(),
+                        () -> new WriteResult.ConditionFailed(revision.orElse(Revision.NONE)),
+                        WriteResult.NotApplied::new);
     }
 
     /**

@@ -130,7 +130,7 @@ final class BufferedTransaction implements Transaction {
                         read.found().map(ReadResult.Found::revision).orElse(Revision.NONE));
     }
 
-    /** The HTTP API cannot keep a TTL, so the put sets what remains of the one that was read. */
+    /** A batch cannot keep a TTL, so the put sets what remains of the one that was read. */
     private Lifetime lifetime(Command.Put put) {
         Read read = reads.get(put.key());
         if (read == null || !(put.lifetime() instanceof Lifetime.Keep)) {

@@ -213,7 +213,7 @@ public final class LeaseQueue implements DistributedLock, Election {
     }
 
     private static Leader candidate(ListedKey key) {
-        Json json = key.value().map(Value::bytes).flatMap(JsonReader::read).orElseGet(Json.Null::new);
+        Json json = key.value().map(Value::bytes).flatMap(JsonReader::read).orElse(Json.NULL);
         return new Leader(
                 json.text("value").orElse(""),
                 json.text("token").flatMap(Revision::parse).orElse(key.revision()));

@@ -86,13 +86,10 @@ public final class MapSource {
         if (reply instanceof WireReply.Response response) {
             return table(address, response);
         }
-        if (reply instanceof WireReply.TooLarge tooLarge) {
-            return new Unavailable(
-                    "the partition map of " + address + " exceeds " + tooLarge.limitBytes() + " bytes", false);
-        }
-        return reply instanceof WireReply.Lost lost
-                ? new Unavailable(lost.detail(), true)
-                : new Unavailable(((WireReply.NotSent) reply).detail(), false);
+        return reply instanceof WireReply.TooLarge tooLarge
+                ? new Unavailable(
+                        "the partition map of " + address + " exceeds " + tooLarge.limitBytes() + " bytes", false)
+                : new Unavailable(ProblemBody.refusalOf(reply).detail(), reply instanceof WireReply.Lost);
     }
 
     private static Routes table(Address address, WireReply.Response response) {

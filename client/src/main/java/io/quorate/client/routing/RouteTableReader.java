@@ -61,8 +61,7 @@ final class RouteTableReader {
     }
 
     private static List<String> route(Json route) {
-        List<Json> members =
-                route.member("configuration").orElseGet(Json.Null::new).elements("members");
+        List<Json> members = route.member("configuration").orElse(Json.NULL).elements("members");
         return Stream.concat(route.member("leader").stream(), members.stream())
                 .flatMap(member -> member.text("worker").stream())
                 .toList();

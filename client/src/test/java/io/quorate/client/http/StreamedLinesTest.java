@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class StreamedLinesTest {
     private static final long NO_WAIT = 0;
 
-    private final StreamedBody body = new StreamedBody();
-    private final StreamedLines lines = new StreamedLines(body, 8);
+    private final StreamedLines lines = new StreamedLines(8);
     private long requested;
     private int cancelled;
 
@@ -37,11 +36,11 @@ class StreamedLinesTest {
 
     @BeforeEach
     void subscribe() {
-        body.onSubscribe(new Connection());
+        lines.onSubscribe(new Connection());
     }
 
     private void arrives(String... buffers) {
-        body.onNext(List.of(buffers).stream()
+        lines.onNext(List.of(buffers).stream()
                 .map(text -> ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)))
                 .toList());
     }
@@ -58,7 +57,7 @@ class StreamedLinesTest {
     void aLineIsReassembledAcrossChunks() throws InterruptedException {
         arrives("a\nb", "c");
         arrives("d", "\n\n12345678\ne");
-        body.onComplete();
+        lines.onComplete();
 
         assertThat(List.of(next(), next(), next(), next())).containsExactly("a", "bcd", "", "12345678");
         assertThat(next()).isEqualTo("ended: the response ended");
@@ -73,7 +72,7 @@ class StreamedLinesTest {
     @Test
     void linesReceivedBeforeAConnectionFailureAreDelivered() throws InterruptedException {
         arrives("a\n");
-        body.onError(new IOException("reset"));
+        lines.onError(new IOException("reset"));
         assertThat(List.of(next(), next())).containsExactly("a", "ended: reset");
     }
 
@@ -85,16 +84,16 @@ class StreamedLinesTest {
 
     @Test
     void chunksAreRequestedOnlyAsTheyAreConsumed() throws InterruptedException {
-        assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD);
-        for (int i = 0; i < StreamedBody.MAX_CHUNKS_AHEAD; i++) {
+        assertThat(requested).isEqualTo(StreamedLines.MAX_CHUNKS_AHEAD);
+        for (int i = 0; i < StreamedLines.MAX_CHUNKS_AHEAD; i++) {
             arrives("a\nb\n");
         }
-        assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD);
+        assertThat(requested).isEqualTo(StreamedLines.MAX_CHUNKS_AHEAD);
         next();
         next();
-        assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD + 1);
+        assertThat(requested).isEqualTo(StreamedLines.MAX_CHUNKS_AHEAD + 1);
         next();
-        assertThat(requested).isEqualTo(StreamedBody.MAX_CHUNKS_AHEAD + 2);
+        assertThat(requested).isEqualTo(StreamedLines.MAX_CHUNKS_AHEAD + 2);
     }
 
     @Test

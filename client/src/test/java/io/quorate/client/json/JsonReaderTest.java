@@ -3,6 +3,7 @@ package io.quorate.client.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,27 +21,27 @@ class JsonReaderTest {
 
         assertThat(json.elements("a"))
                 .containsExactly(
-                        new Json.NumberValue("1"),
-                        new Json.NumberValue("-0.5e+3"),
-                        new Json.Bool(true),
-                        new Json.Bool(false),
-                        new Json.Null(),
-                        new Json.StringValue("x"));
-        assertThat(json.member("b")).contains(new Json.ObjectValue(Map.of()));
-        assertThat(json.member("")).contains(new Json.ArrayValue(List.of()));
+                        new Json(new BigDecimal("1")),
+                        new Json(new BigDecimal("-0.5e+3")),
+                        new Json(true),
+                        new Json(false),
+                        Json.NULL,
+                        new Json("x"));
+        assertThat(json.member("b")).contains(new Json(Map.of()));
+        assertThat(json.member("")).contains(new Json(List.of()));
     }
 
     @Test
     void escapesAreDecoded() {
         assertThat(read("\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e4\\uD83D\\ude00 ä😀\""))
-                .isEqualTo(new Json.StringValue("\"\\/\b\f\n\r\tä😀 ä😀"));
+                .isEqualTo(new Json("\"\\/\b\f\n\r\tä😀 ä😀"));
     }
 
     @Test
     void quotedStringsRoundTrip() {
         String text = "\"quotes\" \\ \u0000\u001f\n ä😀";
 
-        assertThat(read(Json.quoted(text))).isEqualTo(new Json.StringValue(text));
+        assertThat(read(Json.quoted(text))).isEqualTo(new Json(text));
     }
 
     @ParameterizedTest
@@ -55,6 +56,7 @@ class JsonReaderTest {
                 "1.",
                 ".5",
                 "1e",
+                "1e9999999999",
                 "--1",
                 "NaN",
                 "\"",
@@ -94,7 +96,9 @@ class JsonReaderTest {
     }
 
     @Test
-    void theDepthIsLimited() {
+    void theDepthAndTheDigitsAreLimited() {
+        assertThat(JsonReader.read(Bytes.utf8("9".repeat(100)))).isPresent();
+        assertThat(JsonReader.read(Bytes.utf8("9".repeat(101)))).isEmpty();
         int most = JsonReader.MAX_DEPTH;
 
         assertThat(JsonReader.read(Bytes.utf8("[".repeat(most) + "]".repeat(most))))

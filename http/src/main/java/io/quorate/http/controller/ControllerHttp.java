@@ -61,7 +61,6 @@ public final class ControllerHttp {
 
     private final ClusterHandler cluster;
     private final HttpSettings settings;
-    private final Gate gate;
     private final RedisHandler redis;
     private final GroupService controllers;
     private final AccessHandler access;
@@ -100,19 +99,16 @@ public final class ControllerHttp {
         RedisConfigChanges redisChanges = new RedisConfigChanges(service, upstream);
         this.redis = new RedisHandler(service, upstream, redisChanges);
         this.settings = settings;
-        this.gate = settings.access().gate();
         this.controllers = controllers;
         this.access = new AccessHandler(service);
         this.monitor = new ClusterMonitor(vertx, service, upstream, settings.certificates());
         this.context = context;
         this.service = service;
         this.probes = new Probes(settings.certificates(), scrape);
+        var heartbeat = new HeartbeatHandler(redisChanges, settings.access().gate(), mayReport);
         var backup = new BackupHandler(backups);
         this.table = new Routes(
-                Stream.of(
-                                routes(new HeartbeatHandler(redisChanges, gate, mayReport), backup),
-                                consoleRoutes(backup),
-                                StaticFiles.routes())
+                Stream.of(routes(heartbeat, backup), consoleRoutes(backup), StaticFiles.routes())
                         .flatMap(List::stream)
                         .toList(),
                 "; keys are served by the workers under /kv/{key}");
@@ -127,7 +123,7 @@ public final class ControllerHttp {
                 post("/heartbeat", NODE, heartbeat::handle),
                 post("/default-limit", NODE, active(redis::defaultLimit)),
                 post("/declaration", NODE, exchange -> access.declare(exchange, settings.certificates())),
-                get("/health", NONE, this::health),
+                get("/health", NONE, activeIfReachable(cluster::health)),
                 get(
                         "/map",
                         NONE,
@@ -161,7 +157,7 @@ public final class ControllerHttp {
                 delete("/admin/roles/{name}", ADMIN, active(access.remove(AccessRules::withoutRole))),
                 post("/admin/tokens", ADMIN, active(access::createToken)),
                 delete("/admin/tokens/{name}", ADMIN, active(access.remove(AccessRules::withoutToken))),
-                get("/admin/whoami", AUTHENTICATED, this::whoAmI),
+                get("/admin/whoami", AUTHENTICATED, activeIfReachable(access::whoAmI)),
                 get("/livez", NONE, probes::live),
                 get(
                         "/readyz",
@@ -183,7 +179,7 @@ public final class ControllerHttp {
         return List.of(
                 post("/ui/api/sign-in", NONE, active(login::signIn)),
                 post("/ui/api/sign-out", AUTHENTICATED, active(login::signOut)),
-                get("/ui/api/whoami", AUTHENTICATED, this::whoAmI),
+                get("/ui/api/whoami", AUTHENTICATED, activeIfReachable(access::whoAmI)),
                 get("/ui/api/cluster", MONITOR, active(new ClusterDocument(service)::handle)),
                 get("/ui/api/events", MONITOR, active(cluster::events)),
                 get("/ui/api/overview", MONITOR, active(monitor::overview)),
@@ -203,17 +199,13 @@ public final class ControllerHttp {
                 getWithoutHead("/ui/api/watch", AUTHENTICATED, worker));
     }
 
-    private void withLongUrl(Exchange exchange) {
-        LongUrls.handle(exchange, table, relay.maxBodyBytes());
-    }
-
     private void rollout(Exchange exchange) {
         ready(exchange, new TreeMap<>(Map.of("metadata log has caught up", controllers.hasCaughtUp())));
     }
 
     private void ready(Exchange exchange, SequencedMap<String, Boolean> checks) {
         SequencedMap<String, Boolean> all = new LinkedHashMap<>(checks);
-        if (gate.isLoading()) {
+        if (settings.access().gate().isLoading()) {
             all.put(Gate.CHECK, false);
         }
         probes.ready(exchange, all);
@@ -222,7 +214,7 @@ public final class ControllerHttp {
     /** Rejects a request while the node's data is incomplete. */
     private Consumer<Exchange> loaded(Consumer<Exchange> handler) {
         return exchange -> {
-            if (gate.isLoading()) {
+            if (settings.access().gate().isLoading()) {
                 throw ProblemException.of(Problem.NOT_READY, Gate.REASON);
             }
             handler.accept(exchange);
@@ -234,14 +226,13 @@ public final class ControllerHttp {
         return exchange -> proxy.activeOnly(exchange, handler);
     }
 
-    /** A controller without a vote has neither the roles nor the numbers of the databases. */
-    private void whoAmI(Exchange exchange) {
-        proxy.activeOr(exchange, access::whoAmI, _ -> access.whoAmI(exchange));
+    /** A controller without a vote has neither the roles nor the numbers of the databases, so it answers only as a last resort. */
+    private Consumer<Exchange> activeIfReachable(Consumer<Exchange> handler) {
+        return exchange -> proxy.activeOr(exchange, handler, _ -> handler.accept(exchange));
     }
 
-    /** A standby that cannot reach the active controller reports its own health. */
-    private void health(Exchange exchange) {
-        proxy.activeOr(exchange, cluster::health, _ -> cluster.health(exchange));
+    private void withLongUrl(Exchange exchange) {
+        LongUrls.handle(exchange, table, relay.maxBodyBytes());
     }
 
     /** Binds the port and returns it, or fails with a message for the operator. */

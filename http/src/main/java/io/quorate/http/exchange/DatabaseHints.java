@@ -75,7 +75,7 @@ public record DatabaseHints(WorkerCalls calls, boolean isWanted) {
                         .formatted(sharded(), Key.text(prefix.stored()));
     }
 
-    /** Returns database 0 if it is worth a request.  */
+    /** Returns database 0 if it is worth a request. */
     private Optional<Database> first() {
         Exchange exchange = calls.exchange();
         return isWanted

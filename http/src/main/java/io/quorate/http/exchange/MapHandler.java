@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import tools.jackson.core.JsonGenerator;
 
@@ -45,21 +44,21 @@ public final class MapHandler {
     }
 
     public void handle(Exchange exchange) {
-        ClusterMap map = maps.get();
+        ClusterMap map = withAddresses(maps.get(), exchange);
         Optional<Numbering> numbering = numberings.get();
-        UnaryOperator<String> clientAddress = exchange::forClient;
+
         var keys = new RequestKeys(
                 exchange.query(PARAMETERS), () -> numbering.orElseThrow(ProblemException::withoutNumbering));
         Optional<Bytes> key = keys.query().bytes("key").map(keys::inUrl);
         if (key.isPresent()) {
             PartitionRoute route = route(map, key.get());
             exchange.json(200, json -> {
-                write(json, map, key.get(), route, clientAddress);
+                write(json, map, key.get(), route);
                 numbering.ifPresent(known -> json.writeNumberProperty("shardedDatabase", known.sharded()));
             });
         } else if (keys.isDefault()) {
             exchange.respond(new WholeMap(
-                    withAddresses(map, clientAddress),
+                    map,
                     numbering.map(Numbering::sharded),
                     numbering.filter(_ -> map.partitions() > 0).map(known -> partitions(known, map.partitioning()))));
         } else {
@@ -75,9 +74,9 @@ public final class MapHandler {
                 .toList();
     }
 
-    private static ClusterMap withAddresses(ClusterMap map, UnaryOperator<String> clientAddress) {
+    private static ClusterMap withAddresses(ClusterMap map, Exchange exchange) {
         Map<String, WorkerAddress> workers = new HashMap<>(map.workers());
-        workers.replaceAll((_, at) -> new WorkerAddress(clientAddress.apply(at.http()), at.peer(), at.redis()));
+        workers.replaceAll((_, at) -> new WorkerAddress(exchange.forClient(at.http()), at.peer(), at.redis()));
         return map.withWorkers(workers);
     }
 
@@ -94,8 +93,7 @@ public final class MapHandler {
                         "Partition " + partition + " has no replicas yet: too few workers have registered."));
     }
 
-    private static void write(
-            JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route, UnaryOperator<String> clientAddress) {
+    private static void write(JsonGenerator json, ClusterMap map, Bytes key, PartitionRoute route) {
         Optional<String> leader = route.leader().map(Member::worker);
         List<String> others = route.configuration().members().stream()
                 .map(Member::worker)
@@ -103,15 +101,12 @@ public final class MapHandler {
                 .toList();
         ResponseJson.key(json, key);
         json.writeNumberProperty("partition", route.partition());
-        ResponseJson.orNull(
-                json, "primary", leader.flatMap(worker -> address(map, worker)).map(clientAddress));
+        ResponseJson.orNull(json, "primary", leader.flatMap(worker -> address(map, worker)));
         ResponseJson.strings(
                 json,
                 "replicas",
-                others.stream()
-                        .flatMap(worker -> address(map, worker).stream())
-                        .map(clientAddress)
-                        .toList());
+                others.stream().flatMap(worker -> address(map, worker).stream()).toList());
+
         json.writeNumberProperty("term", route.term());
         ResponseJson.orNull(json, "primaryId", leader);
         ResponseJson.strings(json, "replicaIds", others);

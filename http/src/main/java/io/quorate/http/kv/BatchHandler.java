@@ -99,11 +99,10 @@ public final class BatchHandler {
         validateIndependent(items, parameters.idempotency());
         BatchResponse response = new BatchResponse(calls.exchange(), items);
         BatchReads reads = new BatchReads(hints, items, response);
+
         for (int number = 0; number < items.size(); number++) {
             int item = number;
-            if (items.get(item) instanceof Command.Get) {
-                reads.add(item);
-            } else {
+            if (!(items.get(item) instanceof Command.Get)) {
                 WriteRequest request = request(items.get(item), item, parameters);
                 calls.write(request, outcome -> response.written(item, request, outcome));
             }

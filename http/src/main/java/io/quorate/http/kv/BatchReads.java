@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Executes the reads of a non-atomic batch under one shared deadline. Concurrency is limited so that the values in
@@ -32,12 +33,11 @@ final class BatchReads {
         this.hints = hints;
         this.items = items;
         this.response = response;
+        IntStream.range(0, items.size())
+                .filter(item -> items.get(item) instanceof Command.Get)
+                .forEach(remaining::add);
         this.deadlineNanos = System.nanoTime()
                 + TimeUnit.MILLISECONDS.toNanos(calls.settings().requestTimeoutMillis());
-    }
-
-    void add(int item) {
-        remaining.addLast(item);
     }
 
     void start() {

@@ -3,9 +3,6 @@ package io.quorate.http.kv;
 import io.quorate.api.Bytes;
 import io.quorate.http.message.ProblemException;
 import io.quorate.platform.text.MalformedJsonException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -84,15 +81,7 @@ final class JsonValue {
             }
             bits |= b;
         }
-        if (bits >= 0) {
-            return true;
-        }
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text));
-            return true;
-        } catch (CharacterCodingException malformed) {
-            return false;
-        }
+        return bits >= 0 || Bytes.wrap(text).asUtf8().isPresent();
     }
 
     static boolean hasLoneSurrogate(String text) {

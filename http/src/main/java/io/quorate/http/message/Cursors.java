@@ -33,17 +33,18 @@ public final class Cursors {
     private Cursors() {}
 
     /**
-     * Encodes a {@code /kv} cursor, which is the inclusive lower bound of the next page.
+     * Encodes the lower bound of the next page. It is inclusive for {@code /kv}, and exclusive for {@code /keys}.
      *
      * <pre>cursor = (1 | 2 databaseCode:u8) positionAmongNames</pre>
      */
     public static String ofNext(Bytes stored) {
         Database database = Database.of(stored);
         byte[] head = database.isSharded() ? new byte[] {SHARDED} : new byte[] {UNSHARDED, (byte) database.code()};
-        return encode(BytePacker.join(List.of(Bytes.wrap(head), database.namePrefix(stored))));
+        Bytes cursor = BytePacker.join(List.of(Bytes.wrap(head), database.namePrefix(stored)));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(cursor.toArray());
     }
 
-    /** Returns the inclusive lower bound of the requested page; empty for the first page. */
+    /** Returns the lower bound of the requested page; empty for the first page. */
     public static Bytes next(Optional<String> text) {
         return text.map(Cursors::decode).map(Cursors::position).orElse(Bytes.EMPTY);
     }
@@ -54,22 +55,11 @@ public final class Cursors {
             throw invalid();
         }
         Database database = Database.ALL.get(head == SHARDED ? 0 : Byte.toUnsignedInt(cursor.at(1)));
-        return limited(database.storedPrefix(cursor.slice(head, cursor.length())), Limits.MAX_STORED_KEY_BYTES + 1);
-    }
-
-    /** Encodes a {@code /keys} cursor, which is the last key of the page. */
-    public static String ofLast(Bytes storedKey) {
-        return encode(Database.of(storedKey).namePrefix(storedKey));
-    }
-
-    /** Returns the last key of the previous page; empty for the first page. */
-    public static Optional<Bytes> last(Query query, Database database) {
-        return query.text("cursor")
-                .map(text -> limited(database.storedPrefix(decode(text)), Limits.MAX_STORED_KEY_BYTES));
-    }
-
-    private static String encode(Bytes cursor) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(cursor.toArray());
+        Bytes position = database.storedPrefix(cursor.slice(head, cursor.length()));
+        if (position.length() > Limits.MAX_STORED_KEY_BYTES + 1) {
+            throw invalid();
+        }
+        return position;
     }
 
     private static Bytes decode(String text) {
@@ -78,13 +68,6 @@ public final class Cursors {
         } catch (IllegalArgumentException malformed) {
             throw invalid();
         }
-    }
-
-    private static Bytes limited(Bytes position, int maxBytes) {
-        if (position.length() > maxBytes) {
-            throw invalid();
-        }
-        return position;
     }
 
     private static ProblemException invalid() {

@@ -22,11 +22,12 @@ public final class UriCoding {
         for (int i = 0; i < raw.length(); i++) {
             char c = raw.charAt(i);
             if (c == '%') {
-                int value = hexByte(raw, i + 1);
-                if (value < 0) {
+                if (i + 2 >= raw.length()
+                        || !HexFormat.isHexDigit(raw.charAt(i + 1))
+                        || !HexFormat.isHexDigit(raw.charAt(i + 2))) {
                     return Optional.empty();
                 }
-                decoded[length++] = (byte) value;
+                decoded[length++] = (byte) HexFormat.fromHexDigits(raw, i + 1, i + 3);
                 i += 2;
             } else if (c <= ' ' || c == 0x7F || c > 0xFF) {
                 return Optional.empty();
@@ -35,14 +36,5 @@ public final class UriCoding {
             }
         }
         return Optional.of(Bytes.wrap(length == decoded.length ? decoded : Arrays.copyOf(decoded, length)));
-    }
-
-    private static int hexByte(String raw, int at) {
-        if (at + 2 > raw.length()
-                || !HexFormat.isHexDigit(raw.charAt(at))
-                || !HexFormat.isHexDigit(raw.charAt(at + 1))) {
-            return -1;
-        }
-        return HexFormat.fromHexDigit(raw.charAt(at)) << 4 | HexFormat.fromHexDigit(raw.charAt(at + 1));
     }
 }

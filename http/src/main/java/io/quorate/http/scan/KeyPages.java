@@ -29,7 +29,10 @@ public final class KeyPages {
 
     public static KeyQuery query(Query query, KeyPrefix prefix) {
         int limit = query.number("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
-        return new KeyQuery(prefix.stored(), Cursors.last(query, prefix.database()), limit);
+        return new KeyQuery(
+                prefix.stored(),
+                Optional.of(Cursors.next(query.text("cursor"))).filter(last -> !last.isEmpty()),
+                limit);
     }
 
     /** Returns the keys of a page that are in the selected database. The range of the sharded one encloses the others. */
@@ -54,7 +57,7 @@ public final class KeyPages {
             json.writeNumberProperty("count", truncated.keys().size());
             if (truncated.more()) {
                 json.writeStringProperty(
-                        "cursor", Cursors.ofLast(truncated.keys().getLast()));
+                        "cursor", Cursors.ofNext(truncated.keys().getLast()));
             }
         });
     }

@@ -2,6 +2,7 @@ package io.quorate.http.watch;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyChange;
+import io.quorate.core.collection.BytePacker;
 import io.quorate.core.watch.ClusterWatch;
 import io.quorate.http.kv.Representations;
 import io.quorate.http.message.ProblemException;
@@ -9,6 +10,7 @@ import io.quorate.http.message.Problems;
 import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,6 +23,8 @@ enum WatchFormat {
     EVENTS("text/event-stream"),
     /** Newline-delimited JSON, with the position as a member. */
     LINES("application/x-ndjson");
+
+    private static final Bytes LINE_FEED = Bytes.utf8("\n");
 
     private final String mediaType;
 
@@ -103,10 +107,7 @@ enum WatchFormat {
                     members.accept(json);
                     position.ifPresent(text -> json.writeStringProperty("position", text));
                 });
-                byte[] line = new byte[object.length() + 1];
-                object.copyTo(line, 0);
-                line[object.length()] = '\n';
-                yield Bytes.wrap(line);
+                yield BytePacker.join(List.of(object, LINE_FEED));
             }
         };
     }
