@@ -98,7 +98,6 @@ public final class BatchHandler {
         WorkerCalls calls = hints.calls();
         validateIndependent(items, parameters.idempotency());
         BatchResponse response = new BatchResponse(calls.exchange(), items);
-        BatchReads reads = new BatchReads(hints, items, response);
 
         for (int number = 0; number < items.size(); number++) {
             int item = number;
@@ -107,7 +106,7 @@ public final class BatchHandler {
                 calls.write(request, outcome -> response.written(item, request, outcome));
             }
         }
-        reads.start();
+        new BatchReads(hints, items, response).start();
     }
 
     private static void validateIndependent(List<Command> items, Idempotency idempotency) {

@@ -15,6 +15,7 @@ import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.key.Numbering;
+import io.quorate.core.scan.FanOut;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.message.EntityTags;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** {@code /functions} and {@code /indexes/definitions}: the internal records that a copy of a cluster needs beside its keys. */
@@ -75,32 +77,26 @@ public final class DefinitionsHandler {
         KeyPrefix selected = calls.keys(List.of(RequestKeys.DB)).prefixOrAll();
         Numbering numbering = calls.numbering();
         calls.authorize("read the indexes of", selected);
-        List<Database> databases = Database.UNSHARDED.stream()
-                .filter(each -> selected.covers(each.prefix()))
-                .toList();
-        Map<Integer, Optional<Record>> catalogs = new TreeMap<>();
-        if (databases.isEmpty()) {
-            respond(calls.exchange(), catalogs);
-        }
-        for (Database database : databases) {
-            read(calls, InternalRecord.INDEXES.in(database), catalog -> {
-                catalogs.put(numbering.number(database), catalog);
-                if (catalogs.size() == databases.size()) {
-                    respond(calls.exchange(), catalogs);
-                }
-            });
-        }
+        Map<Integer, Record> catalogs = new TreeMap<>();
+        BiConsumer<Database, Runnable> read =
+                (database, done) -> read(calls, InternalRecord.INDEXES.in(database), catalog -> {
+                    catalog.ifPresent(found -> catalogs.put(numbering.number(database), found));
+                    done.run();
+                });
+        FanOut.run(
+                Database.UNSHARDED.stream().filter(each -> selected.covers(each.prefix())),
+                Database.COUNT,
+                read,
+                () -> respond(calls.exchange(), catalogs));
     }
 
-    private static void respond(Exchange exchange, Map<Integer, Optional<Record>> catalogs) {
-        catalogs.values().removeIf(Optional::isEmpty);
+    private static void respond(Exchange exchange, Map<Integer, Record> catalogs) {
         exchange.json(
                 200,
                 json -> ResponseJson.objects(json, "databases", catalogs.entrySet(), each -> {
                     json.writeNumberProperty(RequestKeys.DB, each.getKey());
                     json.writeBinaryProperty(
-                            "catalogBase64",
-                            each.getValue().orElseThrow().value().bytes().toArray());
+                            "catalogBase64", each.getValue().value().bytes().toArray());
                 }));
     }
 

@@ -4,6 +4,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.DecoderException;
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.BytePacker;
+import io.quorate.core.scan.FanOut;
 import io.quorate.http.exchange.LongUrls;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.ProblemException;
@@ -23,13 +24,12 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
@@ -162,16 +162,11 @@ public final class NodeHttpClient {
     public <T> void sendAll(
             Map<String, Request> requests, Function<Result, Optional<T>> parser, Consumer<Map<String, T>> callback) {
         Map<String, T> results = new TreeMap<>();
-        Set<String> pending = new HashSet<>(requests.keySet());
-        if (pending.isEmpty()) {
-            callback.accept(results);
-        }
-        requests.forEach((name, request) -> send(request, result -> {
-            parser.apply(result).ifPresent(parsed -> results.put(name, parsed));
-            if (pending.remove(name) && pending.isEmpty()) {
-                callback.accept(results);
-            }
-        }));
+        BiConsumer<Map.Entry<String, Request>, Runnable> send = (each, done) -> send(each.getValue(), result -> {
+            parser.apply(result).ifPresent(parsed -> results.put(each.getKey(), parsed));
+            done.run();
+        });
+        FanOut.run(requests.entrySet().stream(), requests.size(), send, () -> callback.accept(results));
     }
 
     private void open(Request given, Consumer<HttpClientResponse> onHead, Consumer<Result> onFailure) {

@@ -280,27 +280,25 @@ public final class KvPrefixHandler {
                 calls.exchange().with(KvHeaders.OUTCOME, Problems.NOT_APPLIED);
                 throwIfFailed(failure);
             }
-            Consumer<Consumer<JsonGenerator>> respond =
-                    members -> request.respond(scan.records().isEmpty(), members);
-            new PrefixDeletion(calls, Cursors.next(query.text("cursor")), scan, release, respond).advance();
+            var deletion = new PrefixDeletion(calls);
+            deletion.run(scan.records(), () -> {
+                release.run();
+                deletion.respond(
+                        Cursors.next(query.text("cursor")),
+                        scan.next(),
+                        members -> request.respond(scan.records().isEmpty(), members));
+            });
         });
     }
 
     /** Issues the scans of partitions until their result is complete, one fails or the client disconnects. */
     private static void run(
             WorkerCalls calls, PartitionScans scans, Function<ScanRequest, ClientRequest> requests, Runnable onEnd) {
-        for (ScanRequest request : scans.nextRequests()) {
-            calls.send(requests.apply(request), reply -> {
-                if (!scans.isFinished()) {
-                    scans.onReply(request.partition(), calls.isAbandoned() ? ABANDONED : Cursors.Snapshot.page(reply));
-                    if (scans.isFinished()) {
-                        onEnd.run();
-                    } else {
-                        run(calls, scans, requests, onEnd);
-                    }
-                }
-            });
-        }
+        scans.run(
+                (request, answer) -> calls.send(
+                        requests.apply(request),
+                        reply -> answer.accept(calls.isAbandoned() ? ABANDONED : Cursors.Snapshot.page(reply))),
+                onEnd);
     }
 
     /** Counts a scan until the returned step runs, or rejects the request. */

@@ -5,15 +5,15 @@ import io.quorate.api.Command;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.Outcome;
 import io.quorate.api.WriteRequest;
-import io.quorate.core.scan.MergedScan;
+import io.quorate.core.scan.FanOut;
 import io.quorate.http.exchange.WorkerCalls;
 import io.quorate.http.kv.WriteResponses;
 import io.quorate.http.message.Cursors;
 import io.quorate.http.message.KvHeaders;
 import io.quorate.http.message.Problems;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
@@ -25,46 +25,21 @@ final class PrefixDeletion {
     private static final int MAX_IN_FLIGHT = 64;
 
     private final WorkerCalls calls;
-    private final Runnable onEnd;
-    private final Deque<KeyedRecord> remaining;
-    private final Bytes from;
-    private final Optional<Bytes> next;
-    private final Consumer<Consumer<JsonGenerator>> respond;
-    private int inFlight;
-    private boolean ended;
     private int deleted;
     private int unknown;
     private Optional<Outcome> failure = Optional.empty();
 
-    /**
-     * @param from the lower bound of the page
-     * @param respond receives the members of a successful response
-     */
-    PrefixDeletion(
-            WorkerCalls calls, Bytes from, MergedScan page, Runnable onEnd, Consumer<Consumer<JsonGenerator>> respond) {
+    PrefixDeletion(WorkerCalls calls) {
         this.calls = calls;
-        this.from = from;
-        this.remaining = new ArrayDeque<>(page.records());
-        this.next = page.next();
-        this.onEnd = onEnd;
-        this.respond = respond;
     }
 
-    void advance() {
-        while (failure.isEmpty() && inFlight < MAX_IN_FLIGHT && !remaining.isEmpty()) {
-            inFlight++;
-            Command delete = new Command.Delete(remaining.removeFirst().key());
-            calls.write(WriteRequest.of(delete), outcome -> {
-                inFlight--;
-                count(outcome);
-                advance();
-            });
-        }
-        if (!ended && inFlight == 0) {
-            ended = true;
-            onEnd.run();
-            respond();
-        }
+    void run(List<KeyedRecord> keys, Runnable onEnd) {
+        BiConsumer<KeyedRecord, Runnable> delete =
+                (each, done) -> calls.write(WriteRequest.of(new Command.Delete(each.key())), outcome -> {
+                    count(outcome);
+                    done.run();
+                });
+        FanOut.run(keys.stream().takeWhile(_ -> failure.isEmpty()), MAX_IN_FLIGHT, delete, onEnd);
     }
 
     private void count(Outcome outcome) {
@@ -76,7 +51,12 @@ final class PrefixDeletion {
         }
     }
 
-    private void respond() {
+    /**
+     * @param from the lower bound of this page
+     * @param next that of the next page
+     * @param respond receives the members of a successful response
+     */
+    void respond(Bytes from, Optional<Bytes> next, Consumer<Consumer<JsonGenerator>> respond) {
         if (failure.isPresent() && deleted == 0) {
             String outcome = unknown > 0 ? Problems.UNKNOWN : Problems.NOT_APPLIED;
             calls.exchange()
