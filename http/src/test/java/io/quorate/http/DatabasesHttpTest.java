@@ -68,6 +68,11 @@ class DatabasesHttpTest {
         return URLEncoder.encode(name, StandardCharsets.UTF_8);
     }
 
+    /** Replaces {@code <} with the beginning of the stored prefixes of databases. */
+    private static String spelled(String names) {
+        return names.replace("<", Database.COMMON_PREFIX.toString());
+    }
+
     private String member(String method, String target, String name, String... headers) throws IOException {
         return send(port, method, target, headers).json().path(name).asString("");
     }
@@ -132,21 +137,23 @@ class DatabasesHttpTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "16 | '' | a {a} {redis:1 {redis:1x} {redis:256}a {z}",
-                "16 | { | {a} {redis:1 {redis:1x} {redis:256}a {z}",
-                "16 | {redis: | {redis:1 {redis:1x} {redis:256}a",
-                "16 | {redis:1 | {redis:1 {redis:1x}",
-                "1 | '' | a b {redis:16}c",
-                "1 | {redis:16} | {redis:16}c",
+                "16 | '' | a {a} <1 <1x} <256}a {z}",
+                "16 | { | {a} <1 <1x} <256}a {z}",
+                "16 | < | <1 <1x} <256}a",
+                "16 | <1 | <1 <1x}",
+                "1 | '' | a b <16}c",
+                "1 | <16} | <16}c",
                 "0 | 1 | 1 10",
                 "2 | '' | "
             })
-    void listingsCountsAndDeletionsStayInOneDatabase(int database, String prefix, @Nullable String selected)
+    void listingsCountsAndDeletionsStayInOneDatabase(int database, String givenPrefix, @Nullable String selected)
             throws IOException {
-        store(16, "a {a} {redis:1 {redis:1x} {redis:256}a {z}".split(" "));
-        store(1, "a", "b", "{redis:16}c");
+        String prefix = spelled(givenPrefix);
+        store(16, spelled("a {a} <1 <1x} <256}a {z}").split(" "));
+        store(1, "a", "b", spelled("<16}c"));
         IntStream.rangeClosed(0, 10).forEach(number -> store(0, Integer.toString(number)));
-        List<String> expected = selected == null ? List.of() : List.of(selected.split(" "));
+        List<String> expected =
+                selected == null ? List.of() : List.of(spelled(selected).split(" "));
         List<Bytes> others = new ArrayList<>(worker.records.keySet());
         expected.forEach(name -> others.remove(stored(database, name)));
         String query = "?prefix=" + encoded(prefix) + (database == 16 ? "" : "&db=" + database);
