@@ -93,6 +93,7 @@ public final class MergedScan implements PartitionScans {
     /** The keys below this are in the group of the last emitted key, and are skipped. */
     private Bytes floor = Bytes.EMPTY;
 
+    private int maxPageBytes = MAX_BYTES;
     private long bytes;
     private long bufferedBytes;
     private int inFlight;
@@ -139,6 +140,12 @@ public final class MergedScan implements PartitionScans {
             pending.addLast(cursors[partition]);
         }
         this.unknown = asked.length;
+    }
+
+    /** Allows a larger page, for a reader that needs all keys. Each further page asks every partition again. */
+    public MergedScan large() {
+        maxPageBytes = MAX_BUFFERED_BYTES;
+        return this;
     }
 
     @Override
@@ -262,7 +269,7 @@ public final class MergedScan implements PartitionScans {
         }
         unknown++;
         updateHead(cursor);
-        finished = records.size() >= limit || bytes >= MAX_BYTES;
+        finished = records.size() >= limit || bytes >= maxPageBytes;
     }
 
     /** Records the cursor's first key or its end, or schedules another request if neither is known. */

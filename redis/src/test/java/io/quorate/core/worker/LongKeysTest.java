@@ -47,6 +47,15 @@ class LongKeysTest extends RedisScenario {
     }
 
     @Test
+    void aScanDoesNotCopyLongKeysOnTheEventLoop() {
+        callLong(0, "SET ?a v", "SET ?b v");
+        int flushes = cluster.worker("w1").flushes();
+        run("scan at w1", "settle");
+
+        assertThat(cluster.worker("w1").flushes()).isEqualTo(flushes + 1);
+    }
+
+    @Test
     void theSweeperRemovesMoreLongKeysThanOneSearchFinds() {
         for (int last = 0; last < 10; last++) {
             callLong(0, "SET ?" + last + " v PX 2000");

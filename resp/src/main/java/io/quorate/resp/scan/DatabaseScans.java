@@ -145,7 +145,7 @@ public final class DatabaseScans implements AtomicPage.Host {
             return;
         }
         Supplier<MergedScan> scans =
-                () -> new MergedScan(partitioning(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS);
+                () -> new MergedScan(partitioning(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS).large();
         new AtomicPage(this, partitioning(), prefix, scans, scan -> callback.accept(outcome(scan)))
                 .start(TimeUnit.MILLISECONDS.toNanos(gateway.settings().commandTimeoutMillis()));
     }
@@ -224,7 +224,7 @@ public final class DatabaseScans implements AtomicPage.Host {
                         : database.partition(gateway.partitioning().orElseThrow()),
                 filter.prefix().stored(),
                 // A cursor from another database can be too long.
-                from.slice(0, Math.min(from.length(), Limits.MAX_STORED_KEY_BYTES + 1)),
+                from.view(0, Math.min(from.length(), Limits.MAX_STORED_KEY_BYTES + 1)),
                 request.limit(),
                 request.maxBytes(),
                 request.detail());

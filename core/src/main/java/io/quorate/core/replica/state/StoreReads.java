@@ -25,6 +25,9 @@ public final class StoreReads {
      */
     private static final int MAX_ACTIVE_KEYS = 4_096;
 
+    /** So is one with more bytes of long keys, which every page would copy on the event loop. */
+    private static final int MAX_ACTIVE_LONG_KEY_BYTES = 1 << 20;
+
     /** A count copies the active memtable, and looks up each of its keys. Above either limit, the table is flushed. */
     private static final int MAX_COUNTED_KEYS = 512;
 
@@ -96,7 +99,8 @@ public final class StoreReads {
 
     /** Scans keys as they are at {@link KeyTable#applied}; see {@link #load} and {@link MemoryRange#matching}. */
     public void scan(ScanRequest request, Bytes pattern, Consumer<ScannedPage> onScanned, Runnable onDropped) {
-        if (replica.table().activeKeys() > MAX_ACTIVE_KEYS) {
+        if (replica.table().activeKeys() > MAX_ACTIVE_KEYS
+                || replica.table().activeLongKeyBytes() > MAX_ACTIVE_LONG_KEY_BYTES) {
             replica.flush();
         }
         long load = scans.begin(onScanned, onDropped);

@@ -316,6 +316,11 @@ public final class KeyTable {
         return active.size(Space.KEYS);
     }
 
+    /** About how many bytes of long keys changed since then. */
+    public long activeLongKeyBytes() {
+        return active.longKeyBytes();
+    }
+
     /** Returns all unflushed changes. The active table must be empty. */
     public MemoryRange frozenRange() {
         return range(Bytes.EMPTY, Bytes.EMPTY, 0);

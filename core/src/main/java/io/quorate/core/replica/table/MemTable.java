@@ -3,6 +3,7 @@ package io.quorate.core.replica.table;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.api.Value;
+import io.quorate.core.key.LongKeys;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Space;
@@ -13,10 +14,9 @@ import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.RecordCodecV1;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +51,7 @@ final class MemTable {
     private long bytes;
     private boolean dropsCollection;
     private int deletions;
+    private long longKeyBytes;
 
     /** @param seed see {@link Bytes#hash(long)} */
     MemTable(long seed, ChunkPool pool) {
@@ -106,6 +107,7 @@ final class MemTable {
         if (space == Space.KEYS && record.value().bytes().length() >= LARGE_VALUE_BYTES) {
             Value value = record.value();
             keys.put(key, LARGE_RECORD);
+            countIfLong(key);
             large.put(
                     key.compact(),
                     record.withValue(new Value(value.bytes().compact(), value.contentType(), value.form())));
@@ -120,12 +122,17 @@ final class MemTable {
     /** @param writer holds the encoding of a record that is not large */
     void put(Space space, Bytes key, ByteWriter writer, long sizeBytes) {
         forgetLarge(space, key);
+        countIfLong(key);
         int added = of(space).put(key, writer.view());
         if (added > 0) {
             bytes += Math.max(added, sizeBytes);
         } else if (space.isClientData() || !SystemKeys.isRetryId(key)) {
             bytes += sizeBytes / OVERWRITE_DIVISOR;
         }
+    }
+
+    private void countIfLong(Bytes key) {
+        longKeyBytes += LongKeys.isLong(key) ? key.length() : 0;
     }
 
     private void forgetLarge(Space space, Bytes key) {
@@ -136,6 +143,7 @@ final class MemTable {
 
     void remove(Space space, Bytes key, long sizeBytes) {
         forgetLarge(space, key);
+        countIfLong(key);
         of(space).put(key, NO_RECORD);
         dropsCollection |= PageKeys.isId(space, key);
         deletions += space.isClientData() ? 1 : 0;
@@ -156,16 +164,22 @@ final class MemTable {
         return cleared;
     }
 
-    /** Returns the first {@code limit} clients' keys with the prefix, from {@code from} on. */
-    NavigableMap<Bytes, Lookup> keysFrom(Bytes prefix, Bytes from, int limit) {
-        NavigableMap<Bytes, Lookup> found = new TreeMap<>();
+    /**
+     * Passes on clients' keys with the prefix, from {@code from} on, until their {@linkplain LongKeys#weight weight} reaches the limit.
+     * Returns where to continue then.
+     */
+    Optional<Bytes> keysFrom(Bytes prefix, Bytes from, int limit, BiConsumer<Bytes, Lookup> action) {
+        int[] weight = {0};
+        Bytes[] last = {from};
         keys.forEachFrom(from, (key, state) -> {
             if (key.startsWith(prefix)) {
-                found.put(key, lookup(key, state));
+                action.accept(key, lookup(key, state));
+                weight[0] += LongKeys.weight(key);
+                last[0] = key;
             }
-            return key.startsWith(prefix) && found.size() < limit;
+            return key.startsWith(prefix) && weight[0] < limit;
         });
-        return found;
+        return weight[0] < limit ? Optional.empty() : Optional.of(last[0].successor());
     }
 
     /** Returns a copy of the clients' keys with the prefix, from {@code from} until more than {@code limit} are visible. */
@@ -202,6 +216,11 @@ final class MemTable {
 
     boolean dropsCollection() {
         return dropsCollection;
+    }
+
+    /** An upper estimate. */
+    long longKeyBytes() {
+        return longKeyBytes;
     }
 
     int deletions() {

@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -199,9 +198,7 @@ public final class MemoryRange {
         }
 
         void read(MemTable memTable) {
-            NavigableMap<Bytes, Lookup> keys = memTable.keysFrom(prefix, next.orElseThrow(), chunkKeys);
-            keys.forEach(this::add);
-            endChunk(keys.size() == chunkKeys ? Optional.of(keys.lastKey().successor()) : Optional.empty());
+            endChunk(memTable.keysFrom(prefix, next.orElseThrow(), chunkKeys, this::add));
         }
 
         /** Returns how many tombstones the store has crossed. */
