@@ -16,8 +16,8 @@ import io.quorate.simulation.check.PromiseCheck;
 import io.quorate.simulation.check.RedundancyCheck;
 import io.quorate.simulation.check.ReplicaChecks;
 import io.quorate.simulation.client.Clients;
+import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.Feature;
-import io.quorate.simulation.cluster.GrowthCoverage;
 import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.cluster.Observer;
 import io.quorate.simulation.cluster.ReplicaInspector;
@@ -176,7 +176,7 @@ final class Simulation implements Observer {
 
     private void growWithoutFaults(GrowthScenario scenario, long untilNanos) {
         scenario.start(false);
-        cluster.coverage().growth().record(GrowthCoverage.Event.GREW_WITHOUT_FAULTS);
+        cluster.coverage().record(Coverage.GrowthEvent.GREW_WITHOUT_FAULTS);
         time.after(GrowthScenario.SERVING_MICROS * 1_000, () -> {
             cluster.faultFreeUntil(Long.MAX_VALUE);
             scheduleClientCalls(untilNanos, true);

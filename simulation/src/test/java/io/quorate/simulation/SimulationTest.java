@@ -8,7 +8,6 @@ import io.quorate.simulation.cluster.Coverage.Step;
 import io.quorate.simulation.cluster.CoverageTable;
 import io.quorate.simulation.cluster.FaultKind;
 import io.quorate.simulation.cluster.Feature;
-import io.quorate.simulation.cluster.GrowthCoverage;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,12 +104,12 @@ class SimulationTest {
     @Test
     @Tag("background")
     void aClusterGrowsThroughCrashesAtEveryStep() throws InterruptedException, ExecutionException {
-        GrowthCoverage covered = run(firstSeeds(GROWTH_SEEDS), true).growth();
+        Coverage covered = run(firstSeeds(GROWTH_SEEDS), true);
 
-        assertThat(GrowthCoverage.Step.values())
-                .allMatch(step -> covered.crashes(step, true) > 0, "a crash of the active node")
-                .allMatch(step -> covered.crashes(step, false) > 0, "a crash of another node");
-        assertThat(GrowthCoverage.Event.values()).allMatch(event -> covered.count(event) > 0);
+        assertThat(Coverage.GrowthStep.values())
+                .allMatch(step -> covered.count(new Coverage.Crash(step, true)) > 0, "a crash of the active node")
+                .allMatch(step -> covered.count(new Coverage.Crash(step, false)) > 0, "a crash of another node");
+        assertThat(Coverage.GrowthEvent.values()).allMatch(event -> covered.count(event) > 0);
     }
 
     @Test

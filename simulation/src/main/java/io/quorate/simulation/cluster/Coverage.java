@@ -8,7 +8,6 @@ import io.quorate.core.controller.state.RetainedConfiguration;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.worker.WorkerCore;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Counts which faults hit which protocol steps, and how often rare events occurred, in one or many runs. */
 public final class Coverage {
@@ -63,7 +63,7 @@ public final class Coverage {
     }
 
     /** A rare event that the seeds must cover. */
-    public enum RareEvent {
+    public enum RareEvent implements Counted {
         /** Inputs that arrived while a worker was busy were handled in one iteration. */
         INPUTS_BATCHED,
         TERM_WITHOUT_LEADER,
@@ -137,22 +137,60 @@ public final class Coverage {
         SALVAGED
     }
 
+    /** A step of a cluster's growth that a crash can interrupt. */
+    public enum GrowthStep {
+        /** The first node has not placed the partitions yet. */
+        CREATING,
+        /** A node runs, and the metadata does not have its controller yet. */
+        JOINING,
+        COPYING_TO_SECOND,
+        /** Two nodes have every partition, and one votes. */
+        TWO_NODES,
+        ADDING_VOTER,
+        TWO_VOTERS,
+        COPYING_TO_THIRD,
+        /** Some partitions do not have the write quorum of 2 yet. */
+        RAISING_QUORUM,
+        REMOVING_VOTER
+    }
+
+    /** A rare event that the runs with growth must cover. */
+    public enum GrowthEvent implements Counted {
+        /** Two nodes were joining at the same time. */
+        JOINS_RACED,
+        /** The cluster grew without faults, so that every call had to succeed. */
+        GREW_WITHOUT_FAULTS,
+        VOTE_CHANGE_FAILED,
+        /** A change of the group took effect after its controller had failed. */
+        VOTE_CHANGE_SURVIVED_FAILOVER,
+        /** A group of two became a group of one again. */
+        SECOND_VOTE_REMOVED,
+        /** A node that had lost its vote got it again. */
+        VOTE_REGAINED,
+        /** A voter returned with an empty disk. */
+        VOTER_LOST_DISK,
+        /** The active controller gave up its leadership in order to lose its vote. */
+        ACTIVE_STEPPED_DOWN
+    }
+
+    /** Something that may occur in a run. */
+    public sealed interface Counted {}
+
+    /** A crash of the node with the active controller, or of another one. */
+    public record Crash(GrowthStep step, boolean ofActive) implements Counted {}
+
+    private record Fault(FaultKind kind) implements Counted {}
+
+    private record Hit(FaultKind kind, Step step) implements Counted {}
+
     private record Fenced(long term, Set<Member> members) {}
 
-    private final Map<FaultKind, Map<Step, Long>> hits = new EnumMap<>(FaultKind.class);
-    private final Map<FaultKind, Long> injected = new EnumMap<>(FaultKind.class);
-    private final Map<RareEvent, Long> rareEvents = new EnumMap<>(RareEvent.class);
+    private final Map<Counted, Long> counts = new HashMap<>();
     private final Map<Integer, Fenced> fenced = new HashMap<>();
     private final Set<Feature> used = EnumSet.noneOf(Feature.class);
 
     /** For each run that was added, the features that had an effect. */
     private final List<Set<Feature>> usedByRun = new ArrayList<>();
-
-    private final GrowthCoverage growth = new GrowthCoverage();
-
-    public GrowthCoverage growth() {
-        return growth;
-    }
 
     /** Records that the feature has had an effect in this run. */
     public void used(Feature feature) {
@@ -168,40 +206,34 @@ public final class Coverage {
 
     /** Returns how often this kind of fault hit the step. */
     public long hits(FaultKind kind, Step step) {
-        return hits.getOrDefault(kind, Map.of()).getOrDefault(step, 0L);
+        return count(new Hit(kind, step));
     }
 
     /** Returns how often any fault hit the step. */
     public long hits(Step step) {
-        return hits.values().stream()
-                .mapToLong(each -> each.getOrDefault(step, 0L))
-                .sum();
+        return Stream.of(FaultKind.values()).mapToLong(kind -> hits(kind, step)).sum();
     }
 
     public long injected(FaultKind kind) {
-        return injected.getOrDefault(kind, 0L);
+        return count(new Fault(kind));
     }
 
     public int injected() {
-        return (int) injected.values().stream().mapToLong(Long::longValue).sum();
+        return (int) Stream.of(FaultKind.values()).mapToLong(this::injected).sum();
     }
 
-    public long count(RareEvent rareEvent) {
-        return rareEvents.getOrDefault(rareEvent, 0L);
+    public long count(Counted what) {
+        return counts.getOrDefault(what, 0L);
     }
 
     /** Adds the coverage of one run. */
     public void add(Coverage other) {
         usedByRun.add(other.used);
-        growth.add(other.growth);
-        other.injected.forEach((kind, count) -> injected.merge(kind, count, Long::sum));
-        other.rareEvents.forEach((rareEvent, count) -> rareEvents.merge(rareEvent, count, Long::sum));
-        other.hits.forEach((kind, steps) -> steps.forEach((step, count) ->
-                hits.computeIfAbsent(kind, _ -> new EnumMap<>(Step.class)).merge(step, count, Long::sum)));
+        other.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
     }
 
-    public void record(RareEvent rareEvent) {
-        rareEvents.merge(rareEvent, 1L, Long::sum);
+    public void record(Counted what) {
+        counts.merge(what, 1L, Long::sum);
     }
 
     void onDirectiveReply(DirectiveReply response) {
@@ -241,9 +273,8 @@ public final class Coverage {
     }
 
     private void recordHits(FaultKind kind, Set<Step> steps) {
-        injected.merge(kind, 1L, Long::sum);
-        steps.forEach(step ->
-                hits.computeIfAbsent(kind, _ -> new EnumMap<>(Step.class)).merge(step, 1L, Long::sum));
+        record(new Fault(kind));
+        steps.forEach(step -> record(new Hit(kind, step)));
     }
 
     /** Returns the controller-side steps that any partition is in. */

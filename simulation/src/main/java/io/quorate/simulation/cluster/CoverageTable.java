@@ -1,10 +1,14 @@
 package io.quorate.simulation.cluster;
 
+import io.quorate.simulation.cluster.Coverage.Crash;
+import io.quorate.simulation.cluster.Coverage.GrowthEvent;
+import io.quorate.simulation.cluster.Coverage.GrowthStep;
 import io.quorate.simulation.cluster.Coverage.RareEvent;
 import io.quorate.simulation.cluster.Coverage.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Formats coverage as a table, with a row for each fault kind and a column for each step. */
 public final class CoverageTable {
@@ -33,8 +37,11 @@ public final class CoverageTable {
             lines.add("%d times: %s".formatted(coverage.count(rareEvent), label(rareEvent)));
         }
         lines.addAll(pairs(coverage));
-        if (!coverage.growth().isEmpty()) {
-            lines.addAll(growth(coverage.growth()));
+        if (Stream.of(GrowthEvent.values()).anyMatch(event -> coverage.count(event) > 0)
+                || Stream.of(GrowthStep.values())
+                        .anyMatch(step ->
+                                coverage.count(new Crash(step, true)) + coverage.count(new Crash(step, false)) > 0)) {
+            lines.addAll(growth(coverage));
         }
         return lines;
     }
@@ -56,12 +63,13 @@ public final class CoverageTable {
         return lines;
     }
 
-    private static List<String> growth(GrowthCoverage growth) {
+    private static List<String> growth(Coverage growth) {
         List<String> lines = new ArrayList<>(List.of("%-22s %7s %7s".formatted("crashes while", "active", "other")));
-        for (GrowthCoverage.Step step : GrowthCoverage.Step.values()) {
-            lines.add("%-22s %7d %7d".formatted(label(step), growth.crashes(step, true), growth.crashes(step, false)));
+        for (GrowthStep step : GrowthStep.values()) {
+            lines.add("%-22s %7d %7d"
+                    .formatted(label(step), growth.count(new Crash(step, true)), growth.count(new Crash(step, false))));
         }
-        for (GrowthCoverage.Event event : GrowthCoverage.Event.values()) {
+        for (GrowthEvent event : GrowthEvent.values()) {
             lines.add("%d times: %s".formatted(growth.count(event), label(event)));
         }
         return lines;

@@ -6,8 +6,8 @@ import io.quorate.core.controller.output.ControllerEffect;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.Growth;
-import io.quorate.simulation.cluster.GrowthCoverage.Event;
-import io.quorate.simulation.cluster.GrowthCoverage.Step;
+import io.quorate.simulation.cluster.Coverage.GrowthEvent;
+import io.quorate.simulation.cluster.Coverage.GrowthStep;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ public final class SimulatedNodes {
     private final SimulatedControllers group;
     private final Map<String, SimulatedController> controllers = new TreeMap<>();
     private final Set<SimulatedController> removed = new HashSet<>();
-    private final List<Step> changes = new ArrayList<>();
+    private final List<GrowthStep> changes = new ArrayList<>();
 
     SimulatedNodes(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -62,7 +62,7 @@ public final class SimulatedNodes {
             controller.start();
         }
         if (joining() > 1) {
-            coverage().record(Event.JOINS_RACED);
+            cluster.coverage().record(GrowthEvent.JOINS_RACED);
         }
         cluster.observer().onNodesChanged();
     }
@@ -70,7 +70,7 @@ public final class SimulatedNodes {
     /** Called before the worker stops. */
     void crashing(SimulatedWorker node) {
         boolean wasActive = isActive(node);
-        steps().forEach(step -> coverage().recordCrash(step, wasActive));
+        steps().forEach(step -> cluster.coverage().record(new Coverage.Crash(step, wasActive)));
         controllerOf(node).crash();
         if (wasActive) {
             group.failOver();
@@ -88,7 +88,7 @@ public final class SimulatedNodes {
     /** Gives a node that is down a controller with a new ID. */
     public void loseControllerDisk(SimulatedWorker node) {
         if (votes(node)) {
-            coverage().record(Event.VOTER_LOST_DISK);
+            cluster.coverage().record(GrowthEvent.VOTER_LOST_DISK);
         }
         controllers.put(node.id, group.newController());
     }
@@ -97,7 +97,7 @@ public final class SimulatedNodes {
         change(
                 proposer,
                 effect.epoch(),
-                Step.ADDING_VOTER,
+                GrowthStep.ADDING_VOTER,
                 () -> controllers.values().stream()
                         .filter(candidate ->
                                 candidate.id.equals(effect.controller().id()))
@@ -111,7 +111,7 @@ public final class SimulatedNodes {
         next.add(joining);
         Optional<String> problem = group.changeTo(next);
         if (problem.isEmpty() && removed.remove(joining)) {
-            coverage().record(Event.VOTE_REGAINED);
+            cluster.coverage().record(GrowthEvent.VOTE_REGAINED);
         }
         return problem;
     }
@@ -120,7 +120,7 @@ public final class SimulatedNodes {
         change(
                 proposer,
                 effect.epoch(),
-                Step.REMOVING_VOTER,
+                GrowthStep.REMOVING_VOTER,
                 () -> group.all().stream()
                         .filter(voter -> voter.id.equals(effect.controller()))
                         .findFirst()
@@ -128,7 +128,7 @@ public final class SimulatedNodes {
     }
 
     private Optional<String> stepDown() {
-        coverage().record(Event.ACTIVE_STEPPED_DOWN);
+        cluster.coverage().record(GrowthEvent.ACTIVE_STEPPED_DOWN);
         group.failOver();
         return Optional.of("It is transferring its leadership.");
     }
@@ -141,7 +141,7 @@ public final class SimulatedNodes {
         if (problem.isEmpty()) {
             removed.add(leaving);
             if (group.all().size() == 1) {
-                coverage().record(Event.SECOND_VOTE_REMOVED);
+                cluster.coverage().record(GrowthEvent.SECOND_VOTE_REMOVED);
             }
             if (wasUp) {
                 leaving.start();
@@ -156,7 +156,7 @@ public final class SimulatedNodes {
     }
 
     /** Like a command, a change may still take effect after its controller has failed, but not once another is active. */
-    private void change(SimulatedController proposer, long epoch, Step step, Change change) {
+    private void change(SimulatedController proposer, long epoch, GrowthStep step, Change change) {
         changes.add(step);
         cluster.time.within(MIN_CHANGE_MICROS, MAX_CHANGE_MICROS, () -> {
             changes.remove(step);
@@ -166,7 +166,11 @@ public final class SimulatedNodes {
                     ? change.apply()
                     : Optional.of("The controller is no longer active.");
             if (problem.isPresent() || isLate) {
-                coverage().record(problem.isPresent() ? Event.VOTE_CHANGE_FAILED : Event.VOTE_CHANGE_SURVIVED_FAILOVER);
+                cluster.coverage()
+                        .record(
+                                problem.isPresent()
+                                        ? GrowthEvent.VOTE_CHANGE_FAILED
+                                        : GrowthEvent.VOTE_CHANGE_SURVIVED_FAILOVER);
             }
             proposer.deliverLater(100, new ControllerInput.VotersObserved(new TreeSet<>(group.ids())));
             proposer.deliverLater(100, new ControllerInput.VoteChanged(epoch, problem));
@@ -176,7 +180,7 @@ public final class SimulatedNodes {
     }
 
     /** Returns the steps of the growth that are in progress. */
-    public Set<Step> steps() {
+    public Set<GrowthStep> steps() {
         ClusterState state = group.committedState();
         int replicas = state.settings().map(ClusterSettings::replicas).orElse(1);
         int writeQuorum =
@@ -184,17 +188,17 @@ public final class SimulatedNodes {
         boolean copies = state.partitions().values().stream()
                 .anyMatch(partition ->
                         partition.effectiveConfiguration().members().size() < replicas);
-        Set<Step> steps = EnumSet.noneOf(Step.class);
+        Set<GrowthStep> steps = EnumSet.noneOf(GrowthStep.class);
         steps.addAll(changes);
-        addIf(steps, Step.CREATING, state.partitions().isEmpty());
-        addIf(steps, Step.JOINING, joining() > 0);
-        addIf(steps, Step.COPYING_TO_SECOND, replicas == 2 && copies);
-        addIf(steps, Step.TWO_NODES, replicas == 2 && !copies);
-        addIf(steps, Step.TWO_VOTERS, group.all().size() == 2);
-        addIf(steps, Step.COPYING_TO_THIRD, replicas == 3 && copies);
+        addIf(steps, GrowthStep.CREATING, state.partitions().isEmpty());
+        addIf(steps, GrowthStep.JOINING, joining() > 0);
+        addIf(steps, GrowthStep.COPYING_TO_SECOND, replicas == 2 && copies);
+        addIf(steps, GrowthStep.TWO_NODES, replicas == 2 && !copies);
+        addIf(steps, GrowthStep.TWO_VOTERS, group.all().size() == 2);
+        addIf(steps, GrowthStep.COPYING_TO_THIRD, replicas == 3 && copies);
         addIf(
                 steps,
-                Step.RAISING_QUORUM,
+                GrowthStep.RAISING_QUORUM,
                 state.partitions().values().stream()
                         .anyMatch(
                                 partition -> partition.effectiveConfiguration().writeQuorum() < writeQuorum));
@@ -211,13 +215,9 @@ public final class SimulatedNodes {
                 .count();
     }
 
-    private static void addIf(Set<Step> steps, Step step, boolean holds) {
+    private static void addIf(Set<GrowthStep> steps, GrowthStep step, boolean holds) {
         if (holds) {
             steps.add(step);
         }
-    }
-
-    private GrowthCoverage coverage() {
-        return cluster.coverage().growth();
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.simulation.fault;
 
 import io.quorate.simulation.check.GrowthCheck;
-import io.quorate.simulation.cluster.GrowthCoverage.Step;
+import io.quorate.simulation.cluster.Coverage.GrowthStep;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedNodes;
 import io.quorate.simulation.cluster.SimulatedWorker;
@@ -34,7 +34,7 @@ public final class GrowthScenario {
     private final RandomGenerator random;
 
     /** The steps at which a node is still to crash. */
-    private final List<Step> armed = new ArrayList<>();
+    private final List<GrowthStep> armed = new ArrayList<>();
 
     private boolean withFaults;
     private boolean isStopped;
@@ -49,7 +49,7 @@ public final class GrowthScenario {
     /** Schedules two joins. With faults, the first may precede the placement of the partitions. */
     public void start(boolean faults) {
         withFaults = faults;
-        for (Step step : Step.values()) {
+        for (GrowthStep step : GrowthStep.values()) {
             if (withFaults && cluster.time.chance(CRASH_PROBABILITY)) {
                 armed.add(step);
             }
@@ -68,7 +68,7 @@ public final class GrowthScenario {
         }
     }
 
-    private void crashSoon(Step step) {
+    private void crashSoon(GrowthStep step) {
         cluster.time.within(1, MAX_CRASH_DELAY_MICROS, () -> {
             List<SimulatedWorker> victims = switch (random.nextInt(5)) {
                 case 0 -> List.copyOf(cluster.workers());
@@ -79,7 +79,7 @@ public final class GrowthScenario {
         });
     }
 
-    private void crash(SimulatedWorker node, Step step) {
+    private void crash(SimulatedWorker node, GrowthStep step) {
         cluster.time.publish(new Event.FaultInjected(-1, "crash at " + step, Optional.of(node.id)));
         node.crash();
         cluster.time.within(1_000, MAX_OUTAGES_MICROS[random.nextInt(MAX_OUTAGES_MICROS.length)], node::startIfDown);
