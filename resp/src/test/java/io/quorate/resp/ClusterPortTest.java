@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.inDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -99,7 +100,7 @@ class ClusterPortTest {
             workers.call(master, "FLUSHALL");
             assertThat(before - workers.keyspace.records.size()).isBetween(30, 100);
         }
-        assertThat(workers.keyspace.records.keySet()).map(Bytes::toString).containsExactly("{redis:16}other");
+        assertThat(workers.keyspace.records.keySet()).map(Bytes::toString).containsExactly(inDatabase(16, "other"));
     }
 
     private List<String> scan(FakeConnection master, String command) {

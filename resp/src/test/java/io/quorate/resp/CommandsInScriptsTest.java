@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +24,7 @@ class CommandsInScriptsTest {
 
     private void store(String prefix, int count) {
         for (int key = 0; key < count; key++) {
-            cluster.store("{redis:1}" + prefix + (1_000 + key), "1");
+            cluster.store(prefixOf(1) + prefix + (1_000 + key), "1");
         }
     }
 

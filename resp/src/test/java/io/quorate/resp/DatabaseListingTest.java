@@ -1,5 +1,7 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.inDatabase;
+import static io.quorate.resp.FakeKeyspace.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Limits;
@@ -11,6 +13,7 @@ import io.quorate.core.access.Credentials;
 import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.access.Security;
+import io.quorate.core.key.Database;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.redis.Errors;
@@ -80,7 +83,15 @@ class DatabaseListingTest {
     void eachDatabaseListsAndFlushesOnlyItsOwnKeys(long seed) {
         Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         // With the neighbors of the stored prefixes in key order.
-        List<String> stems = List.of("a", "z", "~", "{redis:1", "{redis:1~", "{redis:01}", "{redis:256}", "{t}");
+        List<String> stems = List.of(
+                "a",
+                "z",
+                "~",
+                Database.COMMON_PREFIX + "1",
+                Database.COMMON_PREFIX + "1~",
+                Database.COMMON_PREFIX + "01}",
+                Database.COMMON_PREFIX + "256}",
+                "{t}");
         List<Integer> databases = List.of(0, 0, 1, 2, 10, 11, 25, 100, 255);
         Map<Integer, Set<String>> model = new TreeMap<>();
         for (int step = 0; step < 400; step++) {
@@ -121,8 +132,8 @@ class DatabaseListingTest {
     @Test
     void maintainedCountsEqualAScanAndReadNoKey() {
         in(0, "MSET a v '' v .quorate-functions v");
-        cluster.store("{redis:2}unmarked", "1");
-        cluster.store("{redis:3}", "1");
+        cluster.store(inDatabase(2, "unmarked"), "1");
+        cluster.store(prefixOf(3), "1");
         in(0, "SET b v EX 100");
         in(1, "MSET a v b v c v");
         Supplier<List<String>> counts =
@@ -143,7 +154,12 @@ class DatabaseListingTest {
     void databaseZeroDoesNotReadTheKeysOfOtherDatabases() {
         IntStream.range(0, 500).forEach(i -> in(1, "SET k" + i + " v"));
         cluster.knowsCounts = false;
-        for (String line : List.of("DBSIZE", "KEYS *", "KEYS {redis:1*", "SCAN 0 MATCH {redis:*", "RANDOMKEY")) {
+        for (String line : List.of(
+                "DBSIZE",
+                "KEYS *",
+                "KEYS " + Database.COMMON_PREFIX + "1*",
+                "SCAN 0 MATCH " + Database.COMMON_PREFIX + "*",
+                "RANDOMKEY")) {
             cluster.scanned = 0;
             assertThat(in(0, line)).isIn(":0", "*0", "*2 $1 0 *0", "$-1");
             assertThat(cluster.scanned).as(line).isZero();
@@ -155,13 +171,13 @@ class DatabaseListingTest {
         in(1, "SET a v");
 
         for (String line : List.of(
-                "GET {redis:1}a",
-                "MGET x {redis:1}a y",
-                "DEL x {redis:1}a y",
-                "BLPOP {redis:1}a 1",
-                "KEYS {redis:1}a*",
-                "SCAN 0 MATCH {redis:1}a*",
-                "EVAL \"return redis.call('GET', '{redis:1}a')\" 0")) {
+                "GET " + prefixOf(1) + "a",
+                "MGET x " + prefixOf(1) + "a y",
+                "DEL x " + prefixOf(1) + "a y",
+                "BLPOP " + prefixOf(1) + "a 1",
+                "KEYS " + prefixOf(1) + "a*",
+                "SCAN 0 MATCH " + prefixOf(1) + "a*",
+                "EVAL \"return redis.call('GET', '" + prefixOf(1) + "a')\" 0")) {
             assertThat(in(0, line)).as(line).startsWith("-ERR").contains("use 'a' with SELECT 1");
         }
         assertThat(in(1, "GET a")).isEqualTo("$1 v");
@@ -192,7 +208,7 @@ class DatabaseListingTest {
 
     @Test
     void aPatternThatIsTooLongWithThePrefixMatchesNothing() {
-        String longest = "k".repeat(Limits.MAX_KEY_BYTES - "{redis:1}".length());
+        String longest = "k".repeat(Limits.MAX_KEY_BYTES - prefixOf(1).length());
         in(1, "SET " + longest + " v");
         assertThat(strings(in(1, "KEYS " + longest))).containsExactly(longest);
         assertThat(in(1, "KEYS k" + longest)).isEqualTo("*0");

@@ -24,6 +24,7 @@ import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.MetadataLog.Activity;
+import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
 import io.quorate.core.log.PageKeys;
 import io.quorate.core.log.Publication;
@@ -406,5 +407,14 @@ final class FakeKeyspace implements WorkerService {
     @Override
     public Activity activity() {
         throw new UnsupportedOperationException();
+    }
+
+    /** Returns a text after the prefix of the database with this code. Nothing is escaped. */
+    static String inDatabase(int code, String text) {
+        return new Database(code).prefix() + text;
+    }
+
+    static String prefixOf(int code) {
+        return inDatabase(code, "");
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -67,7 +68,7 @@ class LargeCommandsTest {
 
     @Test
     void keysIsLimitedByMemoryAlone() {
-        IntStream.range(0, 100_001).forEach(i -> cluster.store("{redis:1}" + i, "v"));
+        IntStream.range(0, 100_001).forEach(i -> cluster.store(prefixOf(1) + i, "v"));
         connection.send("SELECT 1", "KEYS *");
         connection.runTimers();
 
@@ -76,7 +77,7 @@ class LargeCommandsTest {
 
     @Test
     void leadersMatchThePatternOfKeys() {
-        IntStream.range(0, 25_000).forEach(i -> cluster.store("{redis:1}" + i, "v"));
+        IntStream.range(0, 25_000).forEach(i -> cluster.store(prefixOf(1) + i, "v"));
         connection.send("SELECT 1", "KEYS *999");
         connection.runTimers();
 
@@ -86,7 +87,7 @@ class LargeCommandsTest {
 
     @Test
     void keysReadsEachKeyOnceWhileOtherClientsWrite() {
-        IntStream.range(0, 25_000).forEach(i -> cluster.store("{redis:1}" + "k".repeat(100) + i, "v"));
+        IntStream.range(0, 25_000).forEach(i -> cluster.store(prefixOf(1) + "k".repeat(100) + i, "v"));
         Deque<Runnable> scans = new ArrayDeque<>();
         cluster.heldScans = Optional.of(scans);
 

@@ -1,5 +1,7 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.inDatabase;
+import static io.quorate.resp.FakeKeyspace.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -30,7 +32,7 @@ class ScanCursorTest {
     @BeforeEach
     void storeKeys() {
         workers.peers.map = workers.keyspace.map;
-        KEYS.forEach(key -> workers.keyspace.store("{redis:16}" + key, "1"));
+        KEYS.forEach(key -> workers.keyspace.store(prefixOf(16) + key, "1"));
     }
 
     private String call(String worker, String line) {
@@ -143,7 +145,7 @@ class ScanCursorTest {
 
     @Test
     void aLargeCountReturnsAllKeysInOnePage() {
-        IntStream.range(0, 20_000).forEach(key -> workers.keyspace.store("{redis:16}m" + key, "1"));
+        IntStream.range(0, 20_000).forEach(key -> workers.keyspace.store(inDatabase(16, "m") + key, "1"));
         List<String> words = List.of(call("w1", "SCAN 0 COUNT 100000").split(" "));
         assertThat(words.getFirst()).isEqualTo("0");
         assertThat(words.size() - 1).isEqualTo(KEYS.size() + 20_000);
@@ -151,7 +153,7 @@ class ScanCursorTest {
 
     @Test
     void aCursorOfAnotherDatabaseIsUnknown() {
-        workers.keyspace.store("{redis:1}a", "1");
+        workers.keyspace.store(inDatabase(1, "a"), "1");
         String cursor = direct("w1", "0").split(" ", 2)[0];
         FakeConnection other = workers.connect("w1", ServerMode.STANDALONE);
         other.call("SELECT 1");

@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Partitioner;
@@ -41,7 +42,7 @@ class SentinelPortTest {
 
     /** The master's partition gets this leader, and w1 leads all others. */
     private void elect(String leader, int seconds) {
-        workers.lead(partition -> partition == workers.keyspace.partition("{redis:16}") ? leader : "w1");
+        workers.lead(partition -> partition == workers.keyspace.partition(prefixOf(16)) ? leader : "w1");
         workers.run(seconds);
     }
 
@@ -149,7 +150,7 @@ class SentinelPortTest {
 
     @Test
     void theLagOfASilentReplicaGrows() {
-        workers.lead(partition -> partition == workers.keyspace.partition("{redis:16}") ? "w1" : "w2");
+        workers.lead(partition -> partition == workers.keyspace.partition(prefixOf(16)) ? "w1" : "w2");
         assertThat(replication("w1", ServerMode.STANDALONE)).contains("ip=h2,port=1,state=online,offset=0,lag=0 ");
         workers.peers.frozen.add("w2");
         workers.connect("w1", ServerMode.STANDALONE).send("ROLE");

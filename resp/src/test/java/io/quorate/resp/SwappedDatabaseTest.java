@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.inDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -35,7 +36,7 @@ class SwappedDatabaseTest {
 
         assertThat(workers.keyspace.records.keySet())
                 .map(Bytes::toString)
-                .containsExactly("0", "b", "{redis:16}16", "{redis:16}a", "{redis:16}c");
+                .containsExactly("0", "b", inDatabase(16, "16"), inDatabase(16, "a"), inDatabase(16, "c"));
         assertThat(client.call("CLIENT INFO")).contains(" db=0 ");
         assertThat(workers.call(client, "INFO keyspace")).containsSubsequence("db0:keys=3", "db16:keys=2");
     }

@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.inDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -166,7 +167,7 @@ class TrackingTest {
         optedOut.call("EVAL return 0");
         limited.call("EVAL_RO return 0");
         change("{t}u");
-        change("{redis:1}a", "{redis:1}secret", "{redis:2}b");
+        change(inDatabase(1, "a"), inDatabase(1, "secret"), inDatabase(2, "b"));
         assertThat(Stream.of(sharded, optedOut, limited))
                 .map(TrackingTest::invalidated)
                 .containsExactly("{t}u a secret b", "", "a");
@@ -203,7 +204,7 @@ class TrackingTest {
     void aRedirectedBroadcastNamesOnlyReadableKeys() {
         FakeConnection receiver = connect(AccessService.OPEN, "SUBSCRIBE __redis__:invalidate");
         connect(FixedGrants.of("read-db:1"), "CLIENT TRACKING ON BCAST REDIRECT 1");
-        change("secret", "{redis:1}a.quorate-upload." + "0".repeat(32), "{redis:1}a");
+        change("secret", inDatabase(1, "a.quorate-upload.") + "0".repeat(32), inDatabase(1, "a"));
         assertThat(receiver.replies()).isEqualTo("*3 $7 message $20 __redis__:invalidate *1 $1 a");
     }
 

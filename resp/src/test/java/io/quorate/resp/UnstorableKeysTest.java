@@ -1,5 +1,7 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.inDatabase;
+import static io.quorate.resp.FakeKeyspace.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -154,8 +156,8 @@ class UnstorableKeysTest {
         FakeKeyspace cluster = new FakeKeyspace();
         FakeConnection connection = new FakeConnection(cluster);
         cluster.store(".quorate-functions", "1");
-        cluster.store("{redis:1}.quorate-delivery-leases", "1");
-        cluster.store("{redis:1}", "1");
+        cluster.store(inDatabase(1, ".quorate-delivery-leases"), "1");
+        cluster.store(prefixOf(1), "1");
 
         assertThat(connection.call("GETDEL .quorate-functions")).isEqualTo("$-1");
         connection.send("SELECT 1", "SET k v", "DEL '' .quorate-delivery-leases");

@@ -1,5 +1,7 @@
 package io.quorate.resp;
 
+import static io.quorate.resp.FakeKeyspace.inDatabase;
+import static io.quorate.resp.FakeKeyspace.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Outcome;
@@ -28,7 +30,7 @@ class WaitCommandsTest {
     void withoutANewWriteOnlyTheFollowersThatAnswerNowAreCounted() {
         connection.call("SELECT 1");
         assertThat(connection.call("WAIT 0 0")).isEqualTo(":1");
-        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition("{redis:1}"));
+        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition(prefixOf(1)));
         assertThat(connection.call("WAITAOF 1 1 0")).isEqualTo("*2 :1 :1");
 
         connection.call("SET a v");
@@ -42,12 +44,12 @@ class WaitCommandsTest {
         connection.call("SELECT 1");
         connection.call("EVAL \"return redis.call('SET', 'a', 'v')\" 0");
         assertThat(connection.call("WAITAOF 0 9223372036854775807 0")).isEqualTo("*2 :1 :2");
-        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition("{redis:1}"));
+        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition(prefixOf(1)));
     }
 
     @ParameterizedTest
-    @CsvSource({"app/, 0, app/a", "app/, 1, {redis:1}app/a", "'', 0, app/a"})
-    void aUserWaitsWithinItsGrants(String prefix, int database, String storedKey) {
+    @CsvSource({"app/, 0", "app/, 1", "'', 0"})
+    void aUserWaitsWithinItsGrants(String prefix, int database) {
         FakeConnection user = new FakeConnection(
                 cluster,
                 FakeConnection.settings(7_001, false, false, FixedGrants.of("write-db:" + database + ":" + prefix)),
@@ -56,7 +58,7 @@ class WaitCommandsTest {
         assertThat(user.call("SET app/a v")).isEqualTo("+OK");
         assertThat(user.call("WAIT 2 0")).isEqualTo(":2");
         assertThat(probedKey()).startsWith(new Database(database).prefix() + prefix);
-        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition(storedKey));
+        assertThat(cluster.partition(probedKey())).isEqualTo(cluster.partition(inDatabase(database, "app/a")));
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.quorate.core.wire;
 
+import static io.quorate.core.key.StoredText.prefixOf;
+
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
@@ -134,7 +136,7 @@ final class RedisSamples {
 
     private static LogRecord collection(Bytes content) {
         Revision revision = new Revision(2, 9);
-        Bytes id = PageKeys.id(Bytes.utf8("{redis:1}"), revision, 0);
+        Bytes id = PageKeys.id(Bytes.utf8(prefixOf(1)), revision, 0);
         List<Change> changes = new ArrayList<>();
         // The golden bytes have the types up to streams. A later type needs a sample of its own.
         for (CollectionType type : EnumSet.range(CollectionType.HASH, CollectionType.STREAM)) {

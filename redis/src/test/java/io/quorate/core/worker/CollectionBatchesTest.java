@@ -1,5 +1,7 @@
 package io.quorate.core.worker;
 
+import static io.quorate.core.key.StoredText.inDatabase;
+import static io.quorate.core.key.StoredText.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -94,11 +96,11 @@ class CollectionBatchesTest extends RedisScenario {
         call(1, "RPUSH a " + ELEMENTS, "RENAME a q", "EXPIRE q 1000");
         call(0, "RPUSH a " + ELEMENTS, "RPUSH b " + ELEMENTS);
         assertThat(call(0, "COPY a moved DB 1")).isEqualTo("1");
-        write(new Command.Retime(Bytes.utf8("{redis:1}q"), Lifetime.FOREVER, Condition.ALWAYS));
+        write(new Command.Retime(Bytes.utf8(inDatabase(1, "q")), Lifetime.FOREVER, Condition.ALWAYS));
         call(0, "FLUSHDB");
         call(2, "FLUSHDB");
 
-        assertThat(storedPages()).allMatch(page -> page.startsWith(Bytes.utf8("{redis:1}")));
+        assertThat(storedPages()).allMatch(page -> page.startsWith(Bytes.utf8(prefixOf(1))));
         run("evict w1");
         assertThat(call(1, "LRANGE q 0 -1")).isEqualTo("[" + ELEMENTS + "]");
         assertThat(call(1, "LRANGE moved 0 -1")).isEqualTo("[" + ELEMENTS + "]");

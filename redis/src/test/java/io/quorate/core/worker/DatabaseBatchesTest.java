@@ -1,5 +1,7 @@
 package io.quorate.core.worker;
 
+import static io.quorate.core.key.StoredText.inDatabase;
+import static io.quorate.core.key.StoredText.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -38,7 +40,13 @@ class DatabaseBatchesTest extends RedisScenario {
     void everyReplicaAgreesWithAModelThroughFlushesAndEvictions(long seed) {
         Random random = new Random(seed + Long.getLong("quorate.seed", 0));
         List<Integer> databases = List.of(0, 1, 10, 2);
-        List<String> names = List.of("a", "b", "{redis:1", "{redis:1~", "{redis:03}a", "~");
+        List<String> names = List.of(
+                "a",
+                "b",
+                Database.COMMON_PREFIX + "1",
+                Database.COMMON_PREFIX + "1~",
+                Database.COMMON_PREFIX + "03}a",
+                "~");
         Map<Integer, Set<String>> model = new TreeMap<>();
         for (int step = 0; step < 150; step++) {
             int database = databases.get(random.nextInt(databases.size()));
@@ -91,7 +99,7 @@ class DatabaseBatchesTest extends RedisScenario {
     void aRetriedFlushDoesNotDeleteLaterWrites() {
         call(1, "SET a 1");
         send(1, "FLUSHDB");
-        run("deliver w3 w1", "put {redis:1}b=2 at w1", "sync w1", "deliver w1 w2", "sync w2", "crash w1");
+        run("deliver w3 w1", "put " + prefixOf(1) + "b=2 at w1", "sync w1", "deliver w1 w2", "sync w2", "crash w1");
         run("fence w2 w3 term 2", "wait 700ms", "settle", "lead w2 term 2", "settle", "wait 100ms", "settle");
         assertThat(replies()).isEqualTo("OK");
         assertThat(call(1, "MGET a b")).isEqualTo("[nil 2]");
@@ -103,10 +111,11 @@ class DatabaseBatchesTest extends RedisScenario {
         call(1, "SET a 1");
         call(2, "SET a 1");
         call(1, "FLUSHDB");
-        assertThat(endedWatches("1-3")).containsExactly("", "{redis:", "{redis:1}", "{redis:1}a");
+        assertThat(endedWatches("1-3"))
+                .containsExactly("", Database.COMMON_PREFIX.toString(), prefixOf(1), inDatabase(1, "a"));
         assertThat(endsShardedWatch("1-3")).isFalse();
         call(0, "FLUSHDB");
-        assertThat(endedWatches("1-4")).containsExactly("", "a", "{redis:");
+        assertThat(endedWatches("1-4")).containsExactly("", "a", Database.COMMON_PREFIX.toString());
         assertThat(endsShardedWatch("1-4")).isTrue();
     }
 
@@ -119,7 +128,14 @@ class DatabaseBatchesTest extends RedisScenario {
     }
 
     private List<String> endedWatches(String after) {
-        return Stream.of("", "a", "{redis:", "{redis:1}", "{redis:1}a", "{redis:2}", "{redis:3}")
+        return Stream.of(
+                        "",
+                        "a",
+                        Database.COMMON_PREFIX.toString(),
+                        prefixOf(1),
+                        inDatabase(1, "a"),
+                        prefixOf(2),
+                        prefixOf(3))
                 .filter(prefix -> {
                     run(
                             "watch at w1 " + (prefix.isEmpty() ? "" : "prefix " + prefix + " ") + "after " + after,
@@ -159,8 +175,13 @@ class DatabaseBatchesTest extends RedisScenario {
         call(1, "MSET a 1 b 1", "SET e 1 PX 50");
         run("checkpoint w1", "evict w1", "hold w1 loads");
         send(1, "KEYS *");
-        run("settle", "delete {redis:1}a at w1", "put {redis:1}c=1 at w1", "put {redis:2}c=1 at w1", "settle");
-        run("wait 60ms", "put {redis:1}d=1 at w1", "release w1", "deliver");
+        run(
+                "settle",
+                "delete " + prefixOf(1) + "a at w1",
+                "put " + prefixOf(1) + "c=1 at w1",
+                "put " + prefixOf(2) + "c=1 at w1",
+                "settle");
+        run("wait 60ms", "put " + prefixOf(1) + "d=1 at w1", "release w1", "deliver");
         assertThat(isPending()).as("waits for the uncommitted write").isTrue();
         run("settle");
         assertThat(replies()).isEqualTo("[b c d]");

@@ -1,5 +1,7 @@
 package io.quorate.core.worker;
 
+import static io.quorate.core.key.StoredText.inDatabase;
+import static io.quorate.core.key.StoredText.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -14,6 +16,7 @@ import io.quorate.redis.rdb.RdbFormat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Internal records beside the keys of clients. */
@@ -49,23 +52,22 @@ class InternalRecordsTest extends RedisScenario {
         call(1, "SET k v");
         call(0, "RPUSH l 1");
 
-        assertThat(call(0, command.formatted("{redis:1}k"))).contains("use 'k' with SELECT 1");
+        assertThat(call(0, command.formatted(inDatabase(1, "k")))).contains("use 'k' with SELECT 1");
         assertThat(call(1, "GET k")).isEqualTo("v");
-        assertThat(call(2, "SET {redis:1}k other", "KEYS *")).isEqualTo("OK [{redis:1}k]");
+        assertThat(call(2, "SET " + prefixOf(1) + "k other", "KEYS *")).isEqualTo("OK [" + prefixOf(1) + "k]");
     }
 
     @Test
     void aPatternOfSortDoesNotReachAnotherDatabase() {
         call(1, "SET k1 v");
 
-        assertThat(call(0, "RPUSH l 1", "SORT l GET {redis:1}k*")).isEqualTo("1 [nil]");
+        assertThat(call(0, "RPUSH l 1", "SORT l GET " + prefixOf(1) + "k*")).isEqualTo("1 [nil]");
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"{redis:1}.quorate-delivery-leases", "{redis:9}.quorate-delivery-values", ".quorate-functions"})
-    void aGatewayOfRelease06CannotDamageAnInternalRecord(String name) {
-        Bytes key = Bytes.utf8(name);
+    @CsvSource({"LEASES, 1", "ELEMENTS, 9", "FUNCTIONS, 0"})
+    void aGatewayOfRelease06CannotDamageAnInternalRecord(InternalRecord kind, int database) {
+        Bytes key = kind.in(new Database(database));
         assertThat(Stream.of(
                         httpWrite(put(key, TEXT, Lifetime.FOREVER)),
                         httpWrite(new Command.Get(Bytes.utf8("k")), put(key, TEXT, Lifetime.FOREVER)),
@@ -73,7 +75,8 @@ class InternalRecordsTest extends RedisScenario {
                         httpWrite(new Command.Retime(key, new Lifetime.For(1), Condition.ALWAYS)),
                         httpWrite(new Command.Replicate(key, TEXT, 1, "other"))))
                 .allMatch(response -> response.contains("would damage"));
-        assertThat(httpWrite(new Command.Delete(key)).contains("would damage")).isEqualTo(name.contains("delivery"));
+        assertThat(httpWrite(new Command.Delete(key)).contains("would damage"))
+                .isEqualTo(kind != InternalRecord.FUNCTIONS);
     }
 
     @Test

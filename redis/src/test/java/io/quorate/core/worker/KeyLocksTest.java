@@ -1,5 +1,6 @@
 package io.quorate.core.worker;
 
+import static io.quorate.core.key.StoredText.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -187,7 +188,7 @@ class KeyLocksTest extends RedisScenario {
     void aSnapshotOrListingIsNotOvertakenByWritesOfUndeclaredKeys(boolean isSnapshot) {
         start("first", "INCR c" + LONG);
         if (isSnapshot) {
-            start("waiting", "QUORATE.SNAPSHOT s {redis:1} 60000");
+            start("waiting", "QUORATE.SNAPSHOT s " + prefixOf(1) + " 60000");
         } else {
             var scan = new ScanRequest(
                     0, new Database(1).prefix(), Bytes.EMPTY, 10, ScanRequest.MAX_BYTES, ScanDetail.KEYS);

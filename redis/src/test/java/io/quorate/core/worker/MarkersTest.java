@@ -1,5 +1,7 @@
 package io.quorate.core.worker;
 
+import static io.quorate.core.key.StoredText.inDatabase;
+import static io.quorate.core.key.StoredText.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -38,8 +40,8 @@ class MarkersTest extends RedisScenario {
 
     @Test
     void whatARequestStoredWithoutAMarkerBecomesAKeyOfTheDatabase() {
-        put(Bytes.utf8("{redis:4}"));
-        put(Bytes.utf8("{redis:4}a"));
+        put(Bytes.utf8(prefixOf(4)));
+        put(Bytes.utf8(inDatabase(4, "a")));
         assertThat(call(4, "SET b 1", "GET a")).isEqualTo("OK text");
 
         raiseLevel();

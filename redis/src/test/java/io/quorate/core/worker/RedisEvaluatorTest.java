@@ -1,5 +1,6 @@
 package io.quorate.core.worker;
 
+import static io.quorate.core.key.StoredText.prefixOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -332,7 +333,7 @@ class RedisEvaluatorTest {
     void theNextLeaderAnnouncesAnExpiredKey() {
         send(List.of(new KeyspaceEvents("xE", 1).toAtomicCommand()));
         run("settle");
-        run("put {redis:7}a=1 at w1 ttl 2s", "settle");
+        run("put " + prefixOf(7) + "a=1 at w1 ttl 2s", "settle");
         run("checkpoint w2", "evict w2");
         failOver();
         run("wait 2s", "settle", "wait 1s", "settle");

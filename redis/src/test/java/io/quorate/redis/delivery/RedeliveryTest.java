@@ -1,5 +1,6 @@
 package io.quorate.redis.delivery;
 
+import static io.quorate.core.key.StoredText.inDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -245,7 +246,7 @@ class RedeliveryTest {
         calls("RPUSH l a b", write);
         gateway.abandon(pop("LPOP l"));
         Record foreign = partition.keys.remove(new Database(1).stored(Bytes.utf8("x")));
-        partition.keys.compute(Bytes.utf8("{redis:1}.quorate-delivery-" + name), (_, _) -> foreign);
+        partition.keys.compute(Bytes.utf8(inDatabase(1, ".quorate-delivery-") + name), (_, _) -> foreign);
         gateway.abandon(pop("LPOP l"));
         sweep(1, gateway);
         assertThat(calls("LLEN l", "LINDEX l -1")).containsExactly(new Reply.Int(kept), Reply.bulk("b"));

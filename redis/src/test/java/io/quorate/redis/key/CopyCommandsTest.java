@@ -1,5 +1,6 @@
 package io.quorate.redis.key;
 
+import static io.quorate.core.key.StoredText.inDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
@@ -64,7 +65,9 @@ class CopyCommandsTest {
         access.update(AccessRules.NONE
                 .withRole(
                         "copier",
-                        List.of(new Grant(Grant.Kind.READ, "{redis:1}a"), new Grant(Grant.Kind.WRITE, "{redis:1}c")))
+                        List.of(
+                                new Grant(Grant.Kind.READ, inDatabase(1, "a")),
+                                new Grant(Grant.Kind.WRITE, inDatabase(1, "c"))))
                 .withUser("copier", new AccessRules.User("", List.of("copier")))
                 .with(Security.REQUIRED));
         redis.permissions = access.permissionsOf(Caller.delegated("copier", ""), 0);
