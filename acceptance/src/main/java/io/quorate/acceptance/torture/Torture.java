@@ -17,6 +17,7 @@ import io.quorate.acceptance.torture.fault.FaultScheduler;
 import io.quorate.acceptance.torture.machine.Namespaces;
 import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.acceptance.torture.machine.StallDetector;
+import io.quorate.cli.command.ShutdownHook;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -40,13 +41,11 @@ record Torture(RunPlan plan, TortureEnvironment environment, Violations violatio
         RunCleanup.remove(plan.directory());
         Violations violations = new Violations(events);
         TortureEnvironment environment = new TortureEnvironment(plan, violations);
-        Thread atExit = new Thread(environment::close, "torture-cleanup");
-        Runtime.getRuntime().addShutdownHook(atExit);
         Report report;
-        try (environment) {
+        try (ShutdownHook _ = ShutdownHook.beforeExit(environment::close);
+                environment) {
             report = new Torture(plan, environment, violations, events).run(environment.cluster());
         }
-        Runtime.getRuntime().removeShutdownHook(atExit);
         RunCleanup.markFinished(plan.directory());
         Unchecked.io(() -> Files.writeString(
                 plan.directory().resolve("report.json"),

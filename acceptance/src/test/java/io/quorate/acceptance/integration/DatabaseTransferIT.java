@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.api.Limits;
+import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,8 @@ import redis.clients.jedis.Jedis;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("extended")
 class DatabaseTransferIT {
+    private static final String PREFIX_OF_0 =
+            new Numbering(16).database(0).prefix().toString();
     private static final String KEY_HINT =
             "Key 'user:42' does not exist in database 16, but it does in database 0. Add --db 0.";
     private static final String PREFIX_HINT =
@@ -92,21 +95,21 @@ class DatabaseTransferIT {
     void aCommandReachesOnlyItsDatabase(@TempDir Path directory) throws IOException {
         redis.set("kept", "v");
         quorate(0, "put {tag}a v");
-        quorate(0, "put {redis:16}literal v --db 3");
+        quorate(0, "put " + PREFIX_OF_0 + "literal v --db 3");
 
         assertThat(quorate(0, "scan {")).isEqualToIgnoringWhitespace("{tag}a");
         assertThat(quorate(0, "keys --worker w1 --db 0")).isEqualToIgnoringWhitespace("kept");
         assertThat(quorate(0, "scan --count")).isEqualToIgnoringWhitespace("1");
         assertThat(quorate(0, "del-prefix { --yes")).contains("1 keys deleted");
         for (String command : List.of(
-                "get {redis:16}kept",
-                "del {redis:16}kept --db 16",
-                "del-prefix {redis:16}kept --yes",
-                "keys {redis:16}kept",
-                "map {redis:16}kept",
-                "watch {redis:16}kept",
-                "export --prefix {redis:16}kept " + directory.resolve("out"),
-                "mirror --prefix {redis:16}kept --to " + cluster.address("c1"))) {
+                "get " + PREFIX_OF_0 + "kept",
+                "del " + PREFIX_OF_0 + "kept --db 16",
+                "del-prefix " + PREFIX_OF_0 + "kept --yes",
+                "keys " + PREFIX_OF_0 + "kept",
+                "map " + PREFIX_OF_0 + "kept",
+                "watch " + PREFIX_OF_0 + "kept",
+                "export --prefix " + PREFIX_OF_0 + "kept " + directory.resolve("out"),
+                "mirror --prefix " + PREFIX_OF_0 + "kept --to " + cluster.address("c1"))) {
             assertThat(quorate(ExitCode.USAGE, command)).as(command).contains("use 'kept' with --db 0.");
         }
         quorate(
@@ -114,7 +117,7 @@ class DatabaseTransferIT {
                 "batch --atomic --db 4 "
                         + input(directory, "{'op':'add','key':'a','add':1}", "{'op':'add','db':0,'key':'b','add':1}"));
         assertThat(keys(0)).containsOnly("kept", "b");
-        assertThat(keys(3)).containsOnly("{redis:16}literal");
+        assertThat(keys(3)).containsOnly(PREFIX_OF_0 + "literal");
         assertThat(keys(4)).containsOnly("a");
     }
 
@@ -173,7 +176,8 @@ class DatabaseTransferIT {
         assertThat(quorate(0, "history user:42 --db 0 --from " + backup)).contains("Ada");
         assertThat(quorate(4, "restore --prefix user: " + backup)).contains("but some in database 0 did. Add --db 0.");
         assertThat(quorate(4, "restore --prefix { " + backup)).doesNotContain("--db");
-        assertThat(quorate(2, "restore --prefix {redis:16}user: " + backup)).contains("use 'user:' with --db 0.");
+        assertThat(quorate(2, "restore --prefix " + PREFIX_OF_0 + "user: " + backup))
+                .contains("use 'user:' with --db 0.");
         assertThat(quorate(0, "restore --db 0 --prefix user: " + backup)).contains("1 written", "went to database 0.");
         assertThat(quorate(0, "restore --db 0:5 --prefix-with old: " + backup)).contains("2 written");
 

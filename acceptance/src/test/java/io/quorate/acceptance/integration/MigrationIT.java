@@ -6,6 +6,7 @@ import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.api.Bytes;
 import io.quorate.client.ListOptions;
 import io.quorate.client.ListedKey;
+import io.quorate.core.key.Database;
 import io.quorate.platform.tls.CertificateAuthority;
 import io.quorate.platform.tls.Subject;
 import io.quorate.test.Quorate;
@@ -133,7 +134,7 @@ class MigrationIT {
                 assertThat(source.pexpireTime(key) - copy.pexpireTime(key)).isBetween(-30_000L, 30_000L);
             }
 
-            source.set("{redis:3}x", "v");
+            source.set(new Database(3).prefix() + "x", "v");
             source.functionLoad("#!lua name=library\nredis.register_function('f', function() end)");
             assertThat(printed(command + " --dry-run --strict", 2))
                     .contains("use 'x' with --db 3", "function libraries", "--db 0:1,3:3");

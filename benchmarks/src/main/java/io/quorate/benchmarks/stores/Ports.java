@@ -1,9 +1,6 @@
 package io.quorate.benchmarks.stores;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import io.quorate.node.config.Network;
 import java.util.stream.IntStream;
 
 /** Finds free ports below the ephemeral range. Not thread-safe. */
@@ -33,16 +30,7 @@ public final class Ports {
     }
 
     private static boolean areFree(int first, int count) {
-        return IntStream.range(first, first + count).allMatch(Ports::isFree);
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return true;
-        } catch (IOException taken) {
-            return false;
-        }
+        return IntStream.range(first, first + count)
+                .allMatch(port -> Network.bindProblem("127.0.0.1", port).isEmpty());
     }
 }

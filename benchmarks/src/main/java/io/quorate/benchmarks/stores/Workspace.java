@@ -4,6 +4,7 @@ import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.machine.RunCleanup;
 import io.quorate.benchmarks.wire.Content;
+import io.quorate.cli.command.ShutdownHook;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ public final class Workspace implements AutoCloseable {
     private final int keys;
     private final Ports ports = new Ports();
     private final List<ChildProcess> started = new ArrayList<>();
-    private final Thread shutdownHook = new Thread(this::cleanUp, "bench-cleanup");
+    private final ShutdownHook shutdownHook;
     private boolean cleanedUp;
 
     /**
@@ -30,7 +31,7 @@ public final class Workspace implements AutoCloseable {
         this.directory = directory;
         this.content = content;
         this.keys = keys;
-        Runtime.getRuntime().addShutdownHook(shutdownHook);
+        this.shutdownHook = ShutdownHook.beforeExit(this::cleanUp);
     }
 
     public Path directory() {
@@ -75,10 +76,6 @@ public final class Workspace implements AutoCloseable {
     @Override
     public void close() {
         cleanUp();
-        try {
-            Runtime.getRuntime().removeShutdownHook(shutdownHook);
-        } catch (IllegalStateException shuttingDown) {
-            // The JVM is shutting down, and the hook has nothing left to do.
-        }
+        shutdownHook.close();
     }
 }

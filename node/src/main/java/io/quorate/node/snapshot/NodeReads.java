@@ -42,39 +42,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Reads the cluster through the node's own worker, without a socket or a user. Its scope is always all databases. All decoding stays off the event loop. */
-final class NodeReads implements ClusterReads {
+record NodeReads(
+        SnapshotLink.Loop loop, Partitioning partitioning, Numbering numbering, SaveLimits limits, Path spoolDirectory)
+        implements ClusterReads {
     /** The gateway retries across a failover for this long. */
     private static final long TIMEOUT_MILLIS = 20_000;
-
-    private final SnapshotLink.Loop loop;
-    private final Partitioning partitioning;
-    private final Numbering numbering;
-    private final SaveLimits limits;
-    private final Path spoolDirectory;
-
-    NodeReads(
-            SnapshotLink.Loop loop,
-            Partitioning partitioning,
-            Numbering numbering,
-            SaveLimits limits,
-            Path spoolDirectory) {
-        this.loop = loop;
-        this.partitioning = partitioning;
-        this.numbering = numbering;
-        this.limits = limits;
-        this.spoolDirectory = spoolDirectory;
-    }
 
     private CompletableFuture<ClientReply> send(ClientRequest request) {
         CompletableFuture<ClientReply> reply = new CompletableFuture<>();
         loop.executor()
                 .execute(() -> loop.service().as(Caller.SNAPSHOT).send(request, TIMEOUT_MILLIS, reply::complete));
         return reply;
-    }
-
-    @Override
-    public Numbering numbering() {
-        return numbering;
     }
 
     @Override

@@ -110,7 +110,7 @@ class ImporterTest {
                 cluster.put(FakeCluster.stored(database, name), "{\"value\":\"" + database + "\"}");
             }
         }
-        cluster.put(FakeCluster.stored(3, "{redis:1}x"), "{\"value\":\"v\"}");
+        cluster.put(stored(3, stored(1, "x").toString()), "{\"value\":\"v\"}");
         Map<Bytes, ObjectNode> before = new TreeMap<>(cluster.records);
         Path directory = root.resolve("folder");
         for (ExportTarget target :
@@ -167,7 +167,7 @@ class ImporterTest {
 
     @Test
     void aNameOfTheShardedDatabaseNeverReachesAnother() throws Exception {
-        Result result = read(PLAN, "{\"db\":16,\"key\":\"{redis:16}a\",\"value\":\"v\"}");
+        Result result = read(PLAN, "{\"db\":16,\"key\":\"" + stored(0, "a") + "\",\"value\":\"v\"}");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(notes).singleElement().asString().endsWith("use 'a' with --db 0");

@@ -4,6 +4,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.LifetimeText;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.CommandGroup;
+import io.quorate.cli.command.KeyText;
 import io.quorate.cli.command.PrintingCommand;
 import io.quorate.cli.command.ProgressMeter;
 import io.quorate.cli.command.ShutdownHook;
@@ -181,17 +182,11 @@ public final class MigrateCommands extends CommandGroup {
         }
 
         private void print(Comparison.Difference found) {
-            Optional<String> text = found.key().asUtf8();
-            out.print(
-                    found.difference() + "\t" + found.database() + "\t"
-                            + Printable.of(text.orElseGet(found.key()::toString)),
-                    new TreeMap<>(Map.of(
-                            "database",
-                            found.database(),
-                            "difference",
-                            found.difference(),
-                            text.isPresent() ? "key" : "keyBase64",
-                            text.isPresent() ? text.get() : found.key().toArray())));
+            Map<String, Object> json =
+                    new TreeMap<>(Map.of("database", found.database(), "difference", found.difference()));
+            KeyText.putBytes(json, "key", found.key());
+            String name = Printable.of(found.key().asUtf8().orElseGet(found.key()::toString));
+            out.print(found.difference() + "\t" + found.database() + "\t" + name, json);
         }
     }
 
