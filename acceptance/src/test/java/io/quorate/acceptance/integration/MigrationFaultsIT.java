@@ -9,6 +9,7 @@ import io.quorate.acceptance.cluster.ClusterUnderTest;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.acceptance.integration.SourceServers.Release;
+import io.quorate.api.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,6 +167,24 @@ class MigrationFaultsIT {
         assertThat(migrate(1, "follow --resync" + arguments())).contains("was cut over");
         assertThat(migrate(1, "follow" + arguments() + "2")).contains("is not empty");
         assertThat(call(TARGET, "SELECT 1; EXISTS live seen")).isEqualTo(":2\r\n");
+    }
+
+    @Test
+    void aComparisonReportsManyLongKeys() throws Exception {
+        server(source, "--repl-diskless-sync no");
+        follow();
+        try (RedisConnection target = new RedisConnection(TARGET)) {
+            target.call("SELECT", "1");
+            call(source, "SELECT 1; SET short 1");
+            eventually(() -> assertThat(call(TARGET, "SELECT 1; EXISTS short")).contains("1"));
+            for (char letter = 'a'; letter < 'n'; letter++) {
+                assertThat(target.call("SET", String.valueOf(letter).repeat(Limits.MAX_KEY_BYTES), "1"))
+                        .isEqualTo("+OK");
+            }
+        }
+
+        assertThat(migrate(5, "compare" + arguments()).lines().filter(line -> line.startsWith("Compared")))
+                .containsExactly("Compared 1 key: 13 differences.");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorate.transfer.migrate;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.LongKeys;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.redis.RespClient;
@@ -40,6 +41,7 @@ public final class Comparison implements AutoCloseable {
     private final RespClient worker;
     private final List<Bytes> suspects = new ArrayList<>();
     private final boolean isFollowed;
+    private int suspectWeight;
     private long keys;
     private long differences;
     private long evicted;
@@ -75,16 +77,14 @@ public final class Comparison implements AutoCloseable {
             worker.select(database);
             redis.scan(database, page -> {
                 Iterator<String> found = differences(page).iterator();
-                page.stream().filter(_ -> !found.next().isEmpty()).forEach(suspects::add);
-                recheck(database, RespClient.PIPELINE_KEYS);
+                suspect(
+                        database,
+                        page.stream().filter(_ -> !found.next().isEmpty()).toList());
                 keys += page.size();
                 progress.accept(keys);
             });
-            worker.scan(database, page -> {
-                suspects.addAll(redis.filter(database, page, false));
-                recheck(database, RespClient.PIPELINE_KEYS);
-            });
-            recheck(database, 1);
+            worker.scan(database, page -> suspect(database, redis.filter(database, page, false)));
+            recheck(database);
         }
         return new Result(keys, differences, evicted);
     }
@@ -103,9 +103,19 @@ public final class Comparison implements AutoCloseable {
         return found;
     }
 
-    /** Decides on the suspects, if there are at least this many. */
-    private void recheck(Database database, int minimum) throws IOException, CommandFailedException {
-        if (suspects.size() < minimum) {
+    /** A long key counts as several, because a request to the migration has a size limit. */
+    private void suspect(Database database, List<Bytes> names) throws IOException, CommandFailedException {
+        for (Bytes name : names) {
+            suspects.add(name);
+            suspectWeight += LongKeys.weight(name);
+            if (suspectWeight >= RespClient.PIPELINE_KEYS) {
+                recheck(database);
+            }
+        }
+    }
+
+    private void recheck(Database database) throws IOException, CommandFailedException {
+        if (suspects.isEmpty()) {
             return;
         }
         var request = new ControlSocket.Recheck(
@@ -122,6 +132,7 @@ public final class Comparison implements AutoCloseable {
             }
         }
         suspects.clear();
+        suspectWeight = 0;
     }
 
     @Override
