@@ -15,6 +15,7 @@ import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.cluster.ServedNode;
 import io.quorate.acceptance.harness.SystemCommand;
 import io.quorate.client.QuorateClient;
+import io.quorate.core.key.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class OneKeyEverywhereIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String KEY = "user:42";
     private static final String PASSWORD = "secret";
-    private static final String STORED_SPELLING = "{redis:";
+    private static final String STORED_SPELLING = Database.COMMON_PREFIX.toString();
     private static final int READS_PER_BURST = 2_000;
 
     private final Path files = Quorate.freshDirectory("one-key");

@@ -3,6 +3,7 @@ package io.quorate.acceptance.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.acceptance.cluster.ClusterUnderTest;
+import io.quorate.core.key.Database;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -90,6 +91,6 @@ class LargeRequestsIT {
     }
 
     private static int partition(int database) {
-        return ClusterUnderTest.partition("{redis:" + database + "}", PARTITIONS);
+        return ClusterUnderTest.partition(new Database(database).prefix().toString(), PARTITIONS);
     }
 }

@@ -54,7 +54,7 @@ class RocksCountsTest {
     /** More records than a walk reads before it continues in the background. */
     private static final int MANY = 3_000;
 
-    private static final List<String> PREFIXES = List.of("", "{redis:1}", "{redis:10}");
+    private static final List<String> PREFIXES = List.of("", prefix(1), prefix(10));
     private static final Record MARKER = record(1, "").withValue(InternalRecord.MARKER_VALUE);
 
     @TempDir
@@ -127,10 +127,10 @@ class RocksCountsTest {
                 put(".quorate-functions", record(1, "f")),
                 put("a", expiring(1, "v", Long.MAX_VALUE / 2)),
                 put("b", record(1, "v")),
-                put("{redis:1}", MARKER),
-                put("{redis:1}.quorate-delivery-leases", record(1, "l")),
-                put("{redis:1}a", record(1, "v")),
-                put("{redis:2}", record(1, "no marker")));
+                put(prefix(1), MARKER),
+                put(prefix(1) + ".quorate-delivery-leases", record(1, "l")),
+                put(prefix(1) + "a", record(1, "v")),
+                put(prefix(2), record(1, "no marker")));
         write(KeyRanges.NONE, changes);
         int[] bytes = changes.stream().mapToInt(each -> each.bytes().length()).toArray();
 
@@ -166,13 +166,13 @@ class RocksCountsTest {
 
     @Test
     void aFlushOfTheShardedDatabaseSparesTheKeysAndPagesOfEveryOther() {
-        write(KeyRanges.NONE, pages(pagesId("{redis:25}", 1), 3));
-        List<String> others = List.of("{redis:100}a", "{redis:10}", "{redis:1}a", "{redis:9}z");
+        write(KeyRanges.NONE, pages(pagesId(prefix(25), 1), 3));
+        List<String> others = List.of(prefix(100) + "a", prefix(10), prefix(1) + "a", prefix(9) + "z");
         write(
                 KeyRanges.NONE,
                 others.stream().map(key -> put(key, record(1, "v"))).toList());
         List<KeyCounts> before = counts().orElseThrow();
-        write(KeyRanges.NONE, List.of(put("a", record(1, "v")), put("{redis:1~", record(1, "v"))));
+        write(KeyRanges.NONE, List.of(put("a", record(1, "v")), put(Database.COMMON_PREFIX + "1~", record(1, "v"))));
 
         write(
                 KeyRanges.withPrefixes(Database.UNSHARDED.stream()
@@ -202,7 +202,7 @@ class RocksCountsTest {
             case 2 ->
                 database.union(KeyRanges.of(InternalRecord.FUNCTIONS.in(Database.SHARDED)))
                         .complement();
-            case 3 -> new KeyRanges(List.of(key("3"), key("{redis:1}3")));
+            case 3 -> new KeyRanges(List.of(key("3"), key(prefix(1) + "3")));
             default -> KeyRanges.NONE;
         };
     }
@@ -215,7 +215,7 @@ class RocksCountsTest {
             StoredChange change = switch (random.nextInt(8)) {
                 case 0, 1 -> delete(name);
                 case 2 -> put(name, expiring(1, "v", Long.MAX_VALUE / 2));
-                case 3 -> put("{redis:1}", random.nextBoolean() ? MARKER : record(1, "no marker"));
+                case 3 -> put(prefix(1), random.nextBoolean() ? MARKER : record(1, "no marker"));
                 case 4 -> put(".quorate-functions", record(1, name));
                 default -> put(name, record(1, "v".repeat(random.nextInt(50))));
             };
@@ -342,5 +342,9 @@ class RocksCountsTest {
             assertThatThrownBy(() -> KeyCountsV1.decode(state, Bytes.wrap(corrupt)))
                     .isInstanceOf(MalformedException.class);
         }
+    }
+
+    private static String prefix(int code) {
+        return new Database(code).prefix().toString();
     }
 }
