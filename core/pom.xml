@@ -41,6 +41,7 @@
               <includes>
                 <include>**/Scenario*.class</include>
                 <include>**/NoCommands.class</include>
+                <include>**/StoredText.class</include>
               </includes>
               <excludes>
                 <exclude>**/ScenarioTest.class</exclude>
