@@ -49,6 +49,7 @@ class SmallHeapIT {
 
     @Test
     @Tag("extended")
+    @Tag("alone")
     void a_bulk_load_is_throttled_until_the_store_has_caught_up() {
         try (ClusterUnderTest cluster = ClusterUnderTest.withHeap("bulk-load", HEAP);
                 Jedis redis = new Jedis("127.0.0.1", cluster.redisPort("w1"), REDIS_TIMEOUT_MILLIS)) {
