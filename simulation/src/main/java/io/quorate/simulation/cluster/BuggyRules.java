@@ -78,18 +78,8 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public long firstLogTime(long continuedMillis, long wallMillis) {
-        return is(InjectedBug.TERM_BEGINS_AT_WALL_CLOCK) ? wallMillis : continuedMillis;
-    }
-
-    @Override
     public long lowest(long stored, long reported) {
         return is(InjectedBug.SESSION_FORGETS_LOWEST) ? reported : STANDARD.lowest(stored, reported);
-    }
-
-    @Override
-    public boolean hasEnded(long endsMillis, long logTimeMillis) {
-        return !is(InjectedBug.ENDED_SESSION_WRITES) && STANDARD.hasEnded(endsMillis, logTimeMillis);
     }
 
     @Override
@@ -98,38 +88,8 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
-    public long watchedUpTo(long applied, long last) {
-        return is(InjectedBug.WATCH_SHOWS_UNCOMMITTED) ? last : applied;
-    }
-
-    @Override
-    public boolean isRetained(long seen, long base) {
-        return is(InjectedBug.WATCH_HIDES_THAT_IT_IS_GONE) || STANDARD.isRetained(seen, base);
-    }
-
-    @Override
-    public boolean endsWatches(Entry entry) {
-        return !is(InjectedBug.WATCH_PASSES_OVER_A_CLEAR) && STANDARD.endsWatches(entry);
-    }
-
-    @Override
-    public long publishedUpTo(long applied, long last) {
-        return is(InjectedBug.MESSAGE_BEFORE_COMMIT) ? last : applied;
-    }
-
-    @Override
     public boolean isFinalReply(boolean isReplyToRetry, boolean wasRetried) {
         return is(InjectedBug.FIRST_ATTEMPT_ANSWERS) || STANDARD.isFinalReply(isReplyToRetry, wasRetried);
-    }
-
-    @Override
-    public boolean reaches(LogPosition applied, LogPosition required) {
-        return is(InjectedBug.FRESH_BY_TIME_ALONE) || STANDARD.reaches(applied, required);
-    }
-
-    @Override
-    public boolean commitsIntent(Revision intent, Revision decided) {
-        return is(InjectedBug.COMMIT_TO_ANY_INTENT) || STANDARD.commitsIntent(intent, decided);
     }
 
     @Override

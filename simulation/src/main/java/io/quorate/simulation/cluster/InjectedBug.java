@@ -33,14 +33,14 @@ public enum InjectedBug {
     DAMAGED_IS_ABSENT("unreadable records are treated as absent"),
     SNAPSHOT_FORGETS_REPEATS("snapshots omit idempotency records"),
     EXPIRY_BY_LOCAL_CLOCK(Rule.EXPIRY_AWAITS_LOG_TIME, "the leader expires keys by its own clock instead of log time"),
-    TERM_BEGINS_AT_WALL_CLOCK("a new leader sets log time from its wall clock, even after a clock step"),
+    TERM_BEGINS_AT_WALL_CLOCK(Rule.LEADER_CONTINUES_LOG_TIME, "a new leader sets log time from its wall clock, even after a clock step"),
     BATCH_HALF_APPLIED(Rule.ONE_ENTRY_PER_WRITE, "the commands of an atomic write are logged as separate entries"),
     SESSION_FORGETS_LOWEST("a delayed write can lower a session's lowest sequence number"),
-    ENDED_SESSION_WRITES("an expired session accepts writes until it is removed"),
+    ENDED_SESSION_WRITES(Rule.SESSION_ENDS_BY_LOG_TIME, "an expired session accepts writes until it is removed"),
     WATCH_SKIPS_AT_LEADER_CHANGE("watches skip the entries before a new leader's term"),
-    WATCH_SHOWS_UNCOMMITTED("watches deliver uncommitted entries"),
-    WATCH_HIDES_THAT_IT_IS_GONE("a watch silently skips changes that are no longer retained"),
-    WATCH_PASSES_OVER_A_CLEAR("a watch silently continues after a partition is cleared"),
+    WATCH_SHOWS_UNCOMMITTED(Rule.WATCH_AWAITS_COMMIT, "watches deliver uncommitted entries"),
+    WATCH_HIDES_THAT_IT_IS_GONE(Rule.WATCH_NEEDS_RETAINED_ENTRIES, "a watch silently skips changes that are no longer retained"),
+    WATCH_PASSES_OVER_A_CLEAR(Rule.CLEAR_ENDS_WATCHES, "a watch silently continues after a partition is cleared"),
     SCRIPT_APPLIED_TWICE(
             Rule.RETRY_REUSES_REPLIES,
             "a leader runs a retried Redis request without looking for its earlier attempts"),
@@ -49,7 +49,7 @@ public enum InjectedBug {
     FIRST_ATTEMPT_ANSWERS("a gateway accepts the reply to a first attempt after it has sent a retry"),
     FLUSH_REACHES_NEIGHBORS(
             Rule.FLUSH_SPARES_OTHER_DATABASES, "FLUSHDB clears the other databases of its partition too"),
-    MESSAGE_BEFORE_COMMIT("subscribers receive the messages of uncommitted entries"),
+    MESSAGE_BEFORE_COMMIT(Rule.MESSAGE_AWAITS_COMMIT, "subscribers receive the messages of uncommitted entries"),
     OVERWRITE_KEEPS_PAGES(
             Rule.OVERWRITE_DROPS_PAGES, "an HTTP write that replaces or deletes a collection leaves its pages behind"),
     EXPIRY_KEEPS_PAGES(Rule.EXPIRY_DROPS_PAGES, "an expired collection is removed without its pages"),
@@ -79,7 +79,7 @@ public enum InjectedBug {
             Rule.LEADER_INHERITS_DECISIONS, "a new leader does not send the decisions that it inherits"),
     TRANSACTIONS_IGNORE_ROUNDS(Rule.TRANSACTIONS_CARRY_ROUND, "the messages of transactions carry no backup round"),
     DIRECTIVES_IGNORE_ROUNDS(Rule.DIRECTIVES_CARRY_ROUND, "a new leader is not told the current backup round"),
-    COMMIT_TO_ANY_INTENT("a decision is applied again to the intent of a delayed request"),
+    COMMIT_TO_ANY_INTENT(Rule.DECISION_NAMES_INTENT, "a decision is applied again to the intent of a delayed request"),
     DEPOSED_LEADER_ACKNOWLEDGES(
             Rule.DEPOSED_LEADER_REFUSES_DECISION,
             "a deposed leader acknowledges a decision for an intent that it never had"),
@@ -104,7 +104,7 @@ public enum InjectedBug {
     LOCKS_IN_ANY_ORDER("transactions wait for partitions in different orders, and can deadlock"),
     LISTING_WITHOUT_PAUSE(Rule.LISTING_PAUSES_TRANSACTIONS, "a listing does not pause the transactions on its keys"),
     COUNT_WITHOUT_MEMTABLES(Rule.COUNT_INCLUDES_MEMTABLES, "a key count omits the changes that are not flushed"),
-    FRESH_BY_TIME_ALONE("a replica counts as fresh after any recent leader reply, whatever it has applied"),
+    FRESH_BY_TIME_ALONE(Rule.FRESHNESS_AWAITS_APPLY, "a replica counts as fresh after any recent leader reply, whatever it has applied"),
     LONG_REQUEST_LOCKS_NOTHING(Rule.LONG_REQUEST_LOCKS_KEYS, "other requests use the keys that a long request changes"),
     LONG_REQUEST_READS_LOCKED_KEYS(
             Rule.LONG_REQUEST_AWAITS_SOURCES, "a long request reads keys that another request is changing"),

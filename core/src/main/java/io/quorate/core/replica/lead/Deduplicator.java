@@ -1,5 +1,6 @@
 package io.quorate.core.replica.lead;
 
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.api.Bytes;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.Outcome;
@@ -111,7 +112,7 @@ final class Deduplicator {
         if (session.isEmpty()) {
             return Optional.of(attempt.confirm(ended(write)));
         }
-        if (rules.hasEnded(session.get().expiresMillis(), openEntry.logTimeMillis())) {
+        if (session.get().expiresMillis() <= openEntry.logTimeMillis() && rules.enforces(Rule.SESSION_ENDS_BY_LOG_TIME)) {
             openEntry.advanceTimeTo(session.get().expiresMillis());
             return Optional.of(attempt.replay(ended(write)));
         }

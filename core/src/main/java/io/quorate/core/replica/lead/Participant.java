@@ -415,7 +415,7 @@ final class Participant implements LeaderComponent {
     private Next applyCommit(Call call, TransactionRequest.Commit request) {
         Revision revision = request.changes().position().revision();
         Prepared prepared = intents.get(request.id());
-        if (prepared != null && context.rules.commitsIntent(prepared.revision, revision)) {
+        if (prepared != null && (prepared.revision.equals(revision) || !context.rules.enforces(Rule.DECISION_NAMES_INTENT))) {
             apply(request.changes());
             remove(request.id(), openEntry.index());
         }

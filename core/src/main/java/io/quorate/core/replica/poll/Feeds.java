@@ -1,5 +1,6 @@
 package io.quorate.core.replica.poll;
 
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
@@ -55,8 +56,7 @@ public final class Feeds {
                 upTo = entries.getLast().index();
             } else {
                 // The ring ends at the applied index. Only the log has the entries that a rule might allow beyond it.
-                long end = context.rules.publishedUpTo(
-                        applied(), replica.log().last().index());
+                long end = context.rules.enforces(Rule.MESSAGE_AWAITS_COMMIT) ? applied() : replica.log().last().index();
                 while (upTo < end) {
                     List<Publication> publications =
                             MessageRing.publications(replica.log().entryAt(++upTo));

@@ -1,5 +1,6 @@
 package io.quorate.core.replica.poll;
 
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.api.KeyChange;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
@@ -66,15 +67,14 @@ public final class Watches {
         /** Responds with the new changes, or returns false if there are none and the watch may keep waiting. */
         @Override
         boolean respondIfReady() {
-            long end = context.rules.watchedUpTo(
-                    replica.table().applied().index(), replica.log().last().index());
+            long end = context.rules.enforces(Rule.WATCH_AWAITS_COMMIT) ? replica.table().applied().index() : replica.log().last().index();
             List<Found> changes = new ArrayList<>();
             long bytes = 0;
             int examined = 0;
             long index = examinedIndex;
             while (index < end && bytes < request.maxBytes() && examined < MAX_EXAMINED) {
                 Entry entry = replica.log().entryAt(index + 1);
-                if (context.rules.endsWatches(entry) && clearsAny(entry, prefix)) {
+                if (context.rules.enforces(Rule.CLEAR_ENDS_WATCHES) && clearsAny(entry, prefix)) {
                     cleared(this, changes, index);
                     return true;
                 }
@@ -159,7 +159,7 @@ public final class Watches {
         }
         long seen = request.items() == 0 ? after.index() : after.index() - 1;
         long base = log.base().index();
-        if (!context.rules.isRetained(seen, base)) {
+        if (seen < base && context.rules.enforces(Rule.WATCH_NEEDS_RETAINED_ENTRIES)) {
             reject(
                     origin,
                     Problem.POSITION_GONE,

@@ -21,6 +21,18 @@ public enum Rule {
      * return the record again. TLA+ action {@code Read}.
      */
     EXPIRY_AWAITS_LOG_TIME,
+    /** A new leader continues its predecessor's log time, whatever its own wall clock shows. */
+    LEADER_CONTINUES_LOG_TIME,
+    /** A session ends by log time. All its writes are then rejected, even first attempts. */
+    SESSION_ENDS_BY_LOG_TIME,
+    /** A leader's reply makes a replica fresh only once the replica has applied the position in that reply. */
+    FRESHNESS_AWAITS_APPLY,
+    /** A watch sees only applied entries. */
+    WATCH_AWAITS_COMMIT,
+    /** A watch resumes only if all entries after its position are retained. */
+    WATCH_NEEDS_RETAINED_ENTRIES,
+    /** An entry that clears keys without listing them ends the watches that it overlaps. */
+    CLEAR_ENDS_WATCHES,
 
     // Redis commands
 
@@ -30,6 +42,8 @@ public enum Rule {
     RETRY_LOGS_ITS_END,
     /** FLUSHDB clears only its own database, although others have keys with a similar prefix in its partition. */
     FLUSH_SPARES_OTHER_DATABASES,
+    /** A subscriber receives only the messages of applied entries. */
+    MESSAGE_AWAITS_COMMIT,
     /** An HTTP write that replaces or deletes a collection drops its pages. */
     OVERWRITE_DROPS_PAGES,
     /** An HTTP write that only changes the TTL of a collection keeps its pages. */
@@ -111,6 +125,8 @@ public enum Rule {
     DECISION_AWAITS_COMMIT,
     /** The coordinator keeps sending a decision until every participant has acknowledged it. */
     DECISION_IS_REPEATED,
+    /** A decision applies only to the intent that it names. A delayed Prepare may have logged another one since. */
+    DECISION_NAMES_INTENT,
     /** A new leader sends the decisions that it inherits. */
     LEADER_INHERITS_DECISIONS,
     /**

@@ -115,43 +115,9 @@ public interface Rules {
         return Math.min(known, last);
     }
 
-    /** A new leader continues its predecessor's log time, whatever its own wall clock shows. */
-    default long firstLogTime(long continuedMillis, long wallMillis) {
-        return continuedMillis;
-    }
-
-    /** A watch sees only applied entries. */
-    default long watchedUpTo(long applied, long last) {
-        return applied;
-    }
-
-    /** A subscriber receives only the messages of applied entries. */
-    default long publishedUpTo(long applied, long last) {
-        return applied;
-    }
-
     /** A watch resumes right after what it has seen, also at a new leader. */
     default long watchedAfter(long seen, long barrier) {
         return seen;
-    }
-
-    /**
-     * A watch resumes only if all entries after {@code seen} are retained.
-     *
-     * @param base the last trimmed entry
-     */
-    default boolean isRetained(long seen, long base) {
-        return seen >= base;
-    }
-
-    /** An entry that clears keys without listing them ends the watches that it overlaps. */
-    default boolean endsWatches(Entry entry) {
-        return entry.changes().stream().anyMatch(Change.Clear.class::isInstance);
-    }
-
-    /** A leader's reply makes a replica fresh only once the replica has applied the position in that reply. */
-    default boolean reaches(LogPosition applied, LogPosition shown) {
-        return applied.compareTo(shown) >= 0;
     }
 
     /**
@@ -168,16 +134,6 @@ public interface Rules {
      */
     default boolean isFinalReply(boolean isReplyToRetry, boolean wasRetried) {
         return isReplyToRetry || !wasRetried;
-    }
-
-    /** A session ends by log time. All its writes are then rejected, even first attempts. */
-    default boolean hasEnded(long endsMillis, long logTimeMillis) {
-        return endsMillis <= logTimeMillis;
-    }
-
-    /** A decision applies only to the intent that it names. A delayed Prepare may have logged another one since. */
-    default boolean commitsIntent(Revision intent, Revision decided) {
-        return intent.equals(decided);
     }
 
     /** A transaction without a decision has aborted, unless it is active or belongs to a later leader. */

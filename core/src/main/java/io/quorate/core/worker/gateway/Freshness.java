@@ -1,5 +1,6 @@
 package io.quorate.core.worker.gateway;
 
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
@@ -99,7 +100,7 @@ final class Freshness {
         Deque<Proof> known = proofs.getOrDefault(partition, new ArrayDeque<>());
         Proof reached = null;
         while (!known.isEmpty()
-                && context.rules.reaches(applied, known.getFirst().position())) {
+                && (applied.compareTo(known.getFirst().position()) >= 0 || !context.rules.enforces(Rule.FRESHNESS_AWAITS_APPLY))) {
             reached = known.removeFirst();
         }
         if (reached == null) {
