@@ -186,19 +186,22 @@ public final class ResponseChecks {
                     "%s saw %s at %s, but the log implies %s"
                             .formatted(call, record, served, log.visible(call.key(), applied)));
         }
-        if (served.consistency() != Consistency.LINEARIZABLE) {
-            return;
+        if (served.consistency() == Consistency.LINEARIZABLE) {
+            checkFreshness(call, call.establishedTerm(), call.acknowledged().index(), served.applied(), served);
         }
-        if (served.applied().term() < call.establishedTerm()) {
+    }
+
+    /** Checks that a linearizable call has seen the term that had served, and the index that was acknowledged, at its start. */
+    static void checkFreshness(Object call, long term, long index, Revision applied, Object served) {
+        if (applied.term() < term) {
             throw new Violation(
                     Invariant.READ_UNDER_LEASE,
-                    "%s was served by %s after a leader of term %d had started serving"
-                            .formatted(call, served, call.establishedTerm()));
+                    "%s was served by %s after a leader of term %d had started serving".formatted(call, served, term));
         }
-        if (applied < call.acknowledged().index()) {
+        if (applied.index() < index) {
             throw new Violation(
                     Invariant.READ_IS_FRESH,
-                    "%s was served by %s after %s was acknowledged".formatted(call, served, call.acknowledged()));
+                    "%s was served by %s after entry %d was acknowledged".formatted(call, served, index));
         }
     }
 

@@ -130,7 +130,7 @@ final class ScanCalls {
                     Invariant.STATE_FOLLOWS_FROM_LOG,
                     "%s returned %s, but the log implies %s".formatted(scan, counted, expected.counts()));
         }
-        checkFreshness(scan, counted.applied(), counted);
+        ResponseChecks.checkFreshness(scan, scan.establishedTerm(), scan.acknowledgedIndex(), counted.applied(), counted);
     }
 
     private void check(Scan scan, ScanOutcome.Page page) {
@@ -160,21 +160,7 @@ final class ScanCalls {
                     Invariant.STATE_FOLLOWS_FROM_LOG,
                     "%s returned %s, but the log implies %s".formatted(scan, page, expected));
         }
-        checkFreshness(scan, served.applied(), served);
-    }
-
-    private static void checkFreshness(Scan scan, Revision applied, Object served) {
-        if (applied.term() < scan.establishedTerm()) {
-            throw new Violation(
-                    Invariant.READ_UNDER_LEASE,
-                    "%s was served by %s after a leader of term %d had started serving"
-                            .formatted(scan, served, scan.establishedTerm()));
-        }
-        if (applied.index() < scan.acknowledgedIndex()) {
-            throw new Violation(
-                    Invariant.READ_IS_FRESH,
-                    "%s was served by %s after a later entry was acknowledged".formatted(scan, served));
-        }
+        ResponseChecks.checkFreshness(scan, scan.establishedTerm(), scan.acknowledgedIndex(), served.applied(), served);
     }
 
     /** An unsharded database always starts a page. */

@@ -286,34 +286,7 @@ public final class Coverage {
 
     /** Whether any replica of the worker is in the step. */
     public static boolean isIn(WorkerCore core, Step step, ClusterState state) {
-        return ReplicaInspector.all(core).stream().anyMatch(replica -> isIn(core, replica, step, state));
-    }
-
-    private static boolean isIn(WorkerCore core, ReplicaInspector replica, Step step, ClusterState state) {
-        return switch (step) {
-            case LEADING -> replica.established();
-            case BEFORE_BARRIER -> replica.leads() && !replica.established();
-            case SUPERSEDED -> replica.leads() && isSuperseded(replica, state);
-            case FOLLOWING -> !replica.leads();
-            case UNCOMMITTED_TAIL -> replica.last().index() > replica.applied().index();
-            case LEASE_GRANTED -> replica.hasPromised();
-            case FENCE_AWAITS_LEASE -> replica.awaitsPromise();
-            case TRANSACTION_OPEN -> replica.leads() && replica.hasOpenTransaction();
-            case LOADING -> replica.isLoading();
-            case CHECKPOINT -> core.checkpoint().isRunning();
-            case DISK_BEHIND -> core.backpressure().diskIsBehind();
-            case SENDING_SNAPSHOT -> replica.isSending();
-            case CATCHING_UP -> replica.isCatchingUp();
-            case RECEIVING_SNAPSHOT -> replica.isReceiving();
-            case INSTALLING_SNAPSHOT -> replica.isInstalling();
-            case UNSYNCED_TAIL, ELECTION, MINORITY_FENCED, SEVERAL_CONFIGURATIONS, LEARNING, NEW_CONFIGURATION -> false;
-        };
-    }
-
-    private static boolean isSuperseded(ReplicaInspector replica, ClusterState state) {
-        return state.partition(replica.partition())
-                .filter(partition -> partition.term() > replica.term())
-                .isPresent();
+        return ReplicaInspector.all(core).stream().anyMatch(replica -> replica.isIn(step, core, state));
     }
 
     private void stepsOf(PartitionState partition, Set<Step> steps) {

@@ -34,16 +34,12 @@ public final class LongLockWaits {
         }
     }
 
-    private final Timeline time;
-    private final Partitioning partitioning;
-    private final Supplier<Stream<ReplicaInspector>> replicas;
+    private final SimulatedCluster cluster;
     private final Map<Long, Wait> waits = new HashMap<>();
     private boolean isSampling;
 
-    LongLockWaits(Timeline time, Partitioning partitioning, Supplier<Stream<ReplicaInspector>> replicas) {
-        this.time = time;
-        this.partitioning = partitioning;
-        this.replicas = replicas;
+    LongLockWaits(SimulatedCluster cluster) {
+        this.cluster = cluster;
     }
 
     void sent(long requestId, ClientRequest request) {
@@ -73,6 +69,7 @@ public final class LongLockWaits {
     /** A Redis request has none, because it waits for a long request without a timeout. */
     private Map<Integer, Claim> claimsOf(ClientRequest request) {
 
+        Partitioning partitioning = cluster.topology().partitioning();
         return switch (request) {
             case ClientRequest.Write(WriteRequest write)
             when write.clears() -> Map.of(request.partition(partitioning), Claim.toClear());
@@ -91,7 +88,7 @@ public final class LongLockWaits {
     private void sampleSoon() {
         if (!isSampling && !waits.isEmpty()) {
             isSampling = true;
-            time.after(SAMPLE_NANOS, () -> {
+            cluster.time.after(SAMPLE_NANOS, () -> {
                 isSampling = false;
                 for (Wait wait : waits.values()) {
                     wait.samples++;
@@ -103,7 +100,7 @@ public final class LongLockWaits {
     }
 
     private boolean isBlocked(Wait wait) {
-        return replicas.get()
+        return cluster.workers().stream().flatMap(worker -> worker.core().stream()).flatMap(core -> ReplicaInspector.all(core).stream())
                 .anyMatch(replica -> wait.claims.containsKey(replica.partition())
                         && replica.longRequestBlocks(wait.claims.get(replica.partition())));
     }

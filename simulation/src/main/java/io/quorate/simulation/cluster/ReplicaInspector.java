@@ -1,5 +1,7 @@
 package io.quorate.simulation.cluster;
 
+import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.controller.state.ClusterState;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
@@ -65,28 +67,30 @@ public final class ReplicaInspector {
         return roles.fencing().awaitsPromise();
     }
 
-    /** Whether a lease that the replica granted is still valid. */
-    public boolean hasPromised() {
-        return roles.fencing().hasPromised();
-    }
-
-    /** Whether a snapshot is being received. */
-    public boolean isReceiving() {
-        return roles.receiver().isReceiving();
-    }
-
     public boolean isInstalling() {
         return replica.isInstalling();
     }
 
-    /** Whether the replica is sending a snapshot. */
-    public boolean isSending() {
-        return anyPeer(peer -> peer.snapshot != null);
-    }
-
-    /** Whether the replica retains entries for a peer that is catching up from the log. */
-    public boolean isCatchingUp() {
-        return anyPeer(peer -> peer.pin != null && peer.snapshot == null);
+    /** Whether the replica is in the step. Those of a disk or of the controller are never a replica's. */
+    boolean isIn(Coverage.Step step, WorkerCore core, ClusterState state) {
+        return switch (step) {
+            case LEADING -> established();
+            case BEFORE_BARRIER -> leads() && !established();
+            case SUPERSEDED -> leads() && state.partition(partition()).map(PartitionState::term).orElse(0L) > term();
+            case FOLLOWING -> !leads();
+            case UNCOMMITTED_TAIL -> last().index() > applied().index();
+            case LEASE_GRANTED -> roles.fencing().hasPromised();
+            case FENCE_AWAITS_LEASE -> awaitsPromise();
+            case TRANSACTION_OPEN -> leads() && !replica.transactions().isEmpty();
+            case LOADING -> replica.storeReads().loadsInFlight() > 0;
+            case CHECKPOINT -> core.checkpoint().isRunning();
+            case DISK_BEHIND -> core.backpressure().diskIsBehind();
+            case SENDING_SNAPSHOT -> anyPeer(peer -> peer.snapshot != null);
+            case CATCHING_UP -> anyPeer(peer -> peer.pin != null && peer.snapshot == null);
+            case RECEIVING_SNAPSHOT -> roles.receiver().isReceiving();
+            case INSTALLING_SNAPSHOT -> isInstalling();
+            case UNSYNCED_TAIL, ELECTION, MINORITY_FENCED, SEVERAL_CONFIGURATIONS, LEARNING, NEW_CONFIGURATION -> false;
+        };
     }
 
     private boolean anyPeer(Predicate<Progress> condition) {
@@ -95,18 +99,8 @@ public final class ReplicaInspector {
                 .isPresent();
     }
 
-    /** Whether the applied state has an intent or a decision. */
-    public boolean hasOpenTransaction() {
-        return !replica.transactions().isEmpty();
-    }
-
     public boolean longRequestBlocks(Claim claim) {
         return roles.leader().filter(leader -> leader.longLocks().blocks(claim)).isPresent();
-    }
-
-    /** Whether a key is being loaded from the store. */
-    public boolean isLoading() {
-        return replica.storeReads().loadsInFlight() > 0;
     }
 
     public LogPosition durable() {

@@ -1,5 +1,9 @@
 package io.quorate.simulation.cluster;
 
+import java.util.HashMap;
+import java.util.Map;
+import io.quorate.api.Record;
+import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
@@ -18,7 +22,7 @@ import io.quorate.core.replica.rules.Rules;
 import io.quorate.simulation.machine.Requests;
 import io.quorate.simulation.machine.SimulatedClock;
 import io.quorate.simulation.machine.SimulatedNetwork;
-import io.quorate.simulation.machine.SnapshotChunks;
+import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -49,8 +53,10 @@ public final class SimulatedCluster {
     private final Optional<SimulatedNodes> nodes;
     private final Releases releases;
     private final Coverage coverage = new Coverage();
-    private final SnapshotChunks chunks = new SnapshotChunks();
-    private final LongLockWaits longLockWaits;
+    /** The chunks of snapshots under short names, so that messages can carry them without encoding. */
+    final Map<Bytes, Map<StateKey, Record>> chunks = new HashMap<>();
+
+    private final LongLockWaits longLockWaits = new LongLockWaits(this);
     private long faultFreeUntilNanos;
     private RedisConfig redisConfig = RedisConfig.NONE;
     long tasksHeldUntilNanos;
@@ -73,12 +79,6 @@ public final class SimulatedCluster {
         this.time = new Timeline(seed);
         this.network = new SimulatedNetwork(time);
         this.requests = new Requests(time);
-        this.longLockWaits = new LongLockWaits(
-                time,
-                topology.partitioning(),
-                () -> workers.stream()
-                        .flatMap(worker -> worker.core().stream())
-                        .flatMap(core -> ReplicaInspector.all(core).stream()));
         this.profile = profile.apply(time);
         features.addAll(this.profile.features());
         for (int i = 1; i <= topology.workers(); i++) {
@@ -319,10 +319,6 @@ public final class SimulatedCluster {
 
     public Coverage coverage() {
         return coverage;
-    }
-
-    SnapshotChunks chunks() {
-        return chunks;
     }
 
     Observer observer() {

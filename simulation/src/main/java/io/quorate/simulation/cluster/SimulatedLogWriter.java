@@ -16,24 +16,9 @@ final class SimulatedLogWriter {
     private static final long MIN_SYNC_NANOS = 100_000;
     private static final long SICK_POLL_NANOS = 50_000_000;
 
-    /** The worker whose log this is. */
-    interface Host {
-        SimulatedDisk disk();
-
-        long maxSyncMicros();
-
-        void whileAlive(long delayNanos, Runnable action);
-
-        void submit(Consumer<WorkerCore> input);
-
-        Now now();
-    }
-
-    private final Host worker;
+    private final SimulatedWorker worker;
     private final Timeline time;
-    private final Coverage coverage;
-    private final boolean isSteady;
-    private final BiConsumer<Integer, Entry> onEntryWritten;
+    private final SimulatedCluster cluster;
     private boolean syncing;
     private long startNanos;
     private long syncs;
@@ -42,17 +27,10 @@ final class SimulatedLogWriter {
     /** While the disk is sick, a sync ends only when it has taken this long. */
     long minSyncNanos;
 
-    SimulatedLogWriter(
-            Host worker,
-            Timeline time,
-            Coverage coverage,
-            boolean isSteady,
-            BiConsumer<Integer, Entry> onEntryWritten) {
+    SimulatedLogWriter(SimulatedWorker worker, SimulatedCluster cluster) {
         this.worker = worker;
-        this.time = time;
-        this.coverage = coverage;
-        this.isSteady = isSteady;
-        this.onEntryWritten = onEntryWritten;
+        this.cluster = cluster;
+        this.time = cluster.time;
     }
 
     void start() {
@@ -68,11 +46,11 @@ final class SimulatedLogWriter {
     void persist(Effect.Persist persist) {
         LogRecord record = persist.record();
         if (worker.disk().holdsEntryOf(record)) {
-            coverage.record(Coverage.RareEvent.ENTRY_REWRITTEN);
+            cluster.coverage().record(Coverage.RareEvent.ENTRY_REWRITTEN);
         }
         worker.disk().append(persist.sequence(), record);
         if (record instanceof LogRecord.EntryWritten(int partition, Entry entry)) {
-            onEntryWritten.accept(partition, entry);
+            cluster.observer().onEntryWritten(partition, entry);
         }
         write();
     }
@@ -83,7 +61,7 @@ final class SimulatedLogWriter {
             startNanos = time.nanos();
             long upTo = worker.disk().lastSequence();
             long maxNanos = worker.maxSyncMicros() * 1_000;
-            long minNanos = isSteady ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
+            long minNanos = cluster.profile().steady() ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
             worker.whileAlive(time.random().nextLong(minNanos, maxNanos), () -> written(upTo));
         }
     }

@@ -23,25 +23,17 @@ public final class SimulatedRedis implements RedisEnvironment {
     public static final String LONG_KEY = "long";
 
     /** The share of reads that are slow in a run with Redis clients. */
-    static final double SLOW_READ_PROBABILITY = 0.3;
+    private static final double SLOW_READ_PROBABILITY = 0.3;
 
     private static final Bytes EXISTS = Bytes.utf8("EXISTS");
 
-    private final Supplier<List<SizeLimit>> limits;
-    private final boolean forgetsReadOnly;
-    private final Supplier<SimulatedDisk> disk;
-    private final BooleanSupplier isSlow;
+    private final SimulatedWorker worker;
+    private final SimulatedCluster cluster;
     private final ScriptEngine scripts = new LuaEngine();
 
-    SimulatedRedis(
-            Supplier<List<SizeLimit>> limits,
-            boolean forgetsReadOnly,
-            Supplier<SimulatedDisk> disk,
-            BooleanSupplier isSlow) {
-        this.limits = limits;
-        this.forgetsReadOnly = forgetsReadOnly;
-        this.disk = disk;
-        this.isSlow = isSlow;
+    SimulatedRedis(SimulatedWorker worker, SimulatedCluster cluster) {
+        this.worker = worker;
+        this.cluster = cluster;
     }
 
     /** Returns a command that makes a transaction a long request, in the partition of a hash tag. */
@@ -70,24 +62,25 @@ public final class SimulatedRedis implements RedisEnvironment {
 
     @Override
     public List<SizeLimit> sizeLimits() {
-        return limits.get();
+        return cluster.redisConfig().limits();
     }
 
     @Override
     public boolean mayStore(int partition, Space space, Bytes key) {
-        return !(forgetsReadOnly && space == Space.SYSTEM)
-                && disk.get().read(partition, space, key).isPresent();
+        return !(cluster.hasBug(InjectedBug.FAILOVER_FORGETS_READ_ONLY) && space == Space.SYSTEM)
+                && worker.disk().read(partition, space, key).isPresent();
     }
 
     @Override
     public boolean storesPages(int partition) {
-        return disk.get().hasPages(partition);
+        return worker.disk().hasPages(partition);
     }
 
     @Override
     public Optional<Stored> readNow(int partition, Space space, Bytes key) {
-        return isSlow.getAsBoolean() || !disk.get().isReadable(partition, space, key)
+        boolean isSlow = cluster.hasRedisClients() && cluster.time.chance(SLOW_READ_PROBABILITY);
+        return isSlow || !worker.disk().isReadable(partition, space, key)
                 ? Optional.empty()
-                : Optional.of(new Stored(disk.get().read(partition, space, key)));
+                : Optional.of(new Stored(worker.disk().read(partition, space, key)));
     }
 }

@@ -152,7 +152,7 @@ final class SimulatedStore {
                     staged.put(partition, new TreeMap<>());
                 }
                 Optional.ofNullable(staged.get(partition))
-                        .ifPresent(into -> into.putAll(cluster.chunks().get(chunk.chunk())));
+                        .ifPresent(into -> into.putAll(cluster.chunks.getOrDefault(chunk.chunk(), Map.of())));
                 worker.submit(core -> core.chunkStaged(partition, chunk.transfer(), chunk.sequence(), worker.now()));
             }
             case Effect.InstallSnapshot install -> install(install);
@@ -239,7 +239,8 @@ final class SimulatedStore {
             if (cluster.hasBug(InjectedBug.SNAPSHOT_OMITS_PAGES)) {
                 chunk.keySet().removeIf(stateKey -> stateKey.space() == Space.PAGES);
             }
-            Bytes name = cluster.chunks().put(chunk);
+            Bytes name = Bytes.utf8("piece-" + cluster.chunks.size());
+            cluster.chunks.put(name, chunk);
             boolean last = chunks.isEmpty();
             worker.submit(core -> core.chunkRead(partition, transfer, name, last, CHUNKS * 8L, worker.now()));
         }
