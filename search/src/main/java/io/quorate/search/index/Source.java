@@ -9,16 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a field of a hash, or a path of a document. Thread-safe. */
-public final class Source {
-
-    private final Bytes identifier;
-    private final @Nullable JsonPath path;
-
-    private Source(Bytes identifier, @Nullable JsonPath path) {
-        this.identifier = identifier;
-        this.path = path;
-    }
-
+public record Source(Bytes identifier, @Nullable JsonPath path) {
     /** An identifier that is not a valid path selects nothing in a document. */
     public static Source of(Bytes identifier, boolean isJson) {
         try {
@@ -26,10 +17,6 @@ public final class Source {
         } catch (CommandException malformed) {
             return new Source(identifier, null);
         }
-    }
-
-    Bytes identifier() {
-        return identifier;
     }
 
     boolean isPath() {

@@ -15,8 +15,14 @@ import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.FieldTimes;
 import java.util.Optional;
 
-/** The state machine of one key: evaluates a command against the current record. */
-public final class Evaluation {
+/**
+ * The state machine of one key: evaluates a command against the current record.
+ *
+ * @param revision of the entry that will carry the effect
+ * @param logTimeMillis of that entry
+ * @param offset of that entry; it converts the wall-clock times in commands and results
+ */
+public record Evaluation(Revision revision, long logTimeMillis, ClockOffset offset) {
     /** The effect of a command. */
     public sealed interface Result {
         /**
@@ -37,21 +43,6 @@ public final class Evaluation {
     }
 
     private static final int MAX_DIGITS = 20;
-
-    private final Revision revision;
-    private final long logTimeMillis;
-    private final ClockOffset offset;
-
-    /**
-     * @param revision of the entry that will carry the effect
-     * @param logTimeMillis of that entry
-     * @param offset of that entry; it converts the wall-clock times in commands and results
-     */
-    public Evaluation(Revision revision, long logTimeMillis, ClockOffset offset) {
-        this.revision = revision;
-        this.logTimeMillis = logTimeMillis;
-        this.offset = offset;
-    }
 
     public boolean isAt(long index, long millis, ClockOffset clockOffset) {
         return revision.index() == index && logTimeMillis == millis && offset.equals(clockOffset);
