@@ -22,7 +22,7 @@ final class PatternMatcher {
     private final Meter meter;
     private final String text;
     private final String pattern;
-    private final boolean isAnchored;
+    final boolean isAnchored;
     private final int[] captureStarts = new int[MAX_CAPTURES];
     private final int[] captureEnds = new int[MAX_CAPTURES];
     private int captures;
@@ -37,10 +37,6 @@ final class PatternMatcher {
         meter.charge(8 + pattern.length() / 16);
         this.pattern = Values.untilZero(pattern);
         this.isAnchored = allowsAnchor && pattern.startsWith("^");
-    }
-
-    boolean isAnchored() {
-        return isAnchored;
     }
 
     /** Finds the first match at or after an offset. */

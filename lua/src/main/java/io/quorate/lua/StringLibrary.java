@@ -171,7 +171,7 @@ final class StringLibrary {
         int copied = 0;
         int count = 0;
         while (count < limit
-                && (count == 0 ? matcher.find(0) : !matcher.isAnchored() && matcher.find(matcher.nextOffset()))) {
+                && (count == 0 ? matcher.find(0) : !matcher.isAnchored && matcher.find(matcher.nextOffset()))) {
             result.add(text, copied, matcher.start());
             if (replacement instanceof String template) {
                 expand(template, matcher, result, call.meter);

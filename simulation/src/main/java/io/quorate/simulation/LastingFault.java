@@ -57,7 +57,7 @@ final class LastingFault {
     LastingFault(SimulatedCluster cluster, Clients clients) {
         this.cluster = cluster;
         this.clients = clients;
-        this.random = cluster.time.random();
+        this.random = cluster.time.random;
     }
 
     void check() {
@@ -91,21 +91,21 @@ final class LastingFault {
         worker.delaySyncs(0);
         cluster.network.healAll();
         new LinkFaults(cluster).notifyLinksUp();
-        cluster.controllers().all().forEach(controller -> controller.link(worker.id, Link.CONNECTED));
+        cluster.controllers.all().forEach(controller -> controller.link(worker.id, Link.CONNECTED));
         cluster.time.runFor(RECOVERY_NANOS / 2);
     }
 
     /** Prefers a leader, because a cluster with many workers would otherwise often not notice the fault. */
     private SimulatedWorker target() {
-        List<SimulatedWorker> leaders = cluster.controllers().committedState().partitions().values().stream()
+        List<SimulatedWorker> leaders = cluster.controllers.committedState().partitions().values().stream()
                 .flatMap(partition -> partition.leader().stream())
                 .map(leader -> cluster.worker(leader.worker()))
                 .toList();
-        return cluster.time.any(leaders.isEmpty() || random.nextInt(10) == 0 ? cluster.workers() : leaders);
+        return cluster.time.any(leaders.isEmpty() || random.nextInt(10) == 0 ? cluster.workers : leaders);
     }
 
     private Violation violation(Kind kind, SimulatedWorker worker, String finding) {
-        List<String> leaders = cluster.controllers().committedState().partitions().values().stream()
+        List<String> leaders = cluster.controllers.committedState().partitions().values().stream()
                 .map(each -> each.leader().map(Member::worker).orElse("none"))
                 .toList();
         return new Violation(
@@ -115,7 +115,7 @@ final class LastingFault {
     }
 
     private void chooseMasters() {
-        for (SimulatedWorker worker : cluster.workers()) {
+        for (SimulatedWorker worker : cluster.workers) {
             ClusterMap map = worker.core().orElseThrow().map();
             SequencedSet<ProcessId> processes = new TreeSet<>();
             map.workers().keySet().forEach(id -> processes.add(LoopId.processOf(id)));
@@ -133,7 +133,7 @@ final class LastingFault {
     }
 
     private List<SimulatedWorker> fit() {
-        return cluster.workers().stream()
+        return cluster.workers.stream()
                 .filter(worker -> worker.health().isFit())
                 .toList();
     }
@@ -143,13 +143,13 @@ final class LastingFault {
             case SLOW_DISK -> worker.delaySyncs(SLOW_SYNC_NANOS);
             case STALLED_DISK -> worker.delaySyncs(Long.MAX_VALUE);
             case WORKER_LINK -> {
-                List<SimulatedWorker> others = cluster.workers().stream()
+                List<SimulatedWorker> others = cluster.workers.stream()
                         .filter(other -> !LoopId.shareProcess(other.id, worker.id))
                         .toList();
                 cut(worker.id, cluster.time.any(others).id);
             }
             case CONTROLLER_LINK -> {
-                SimulatedController controller = cluster.controllers().active().orElseThrow();
+                SimulatedController controller = cluster.controllers.active().orElseThrow();
                 cut(worker.id, controller.id);
                 cluster.time.after(KEEPALIVE_NANOS, () -> controller.link(worker.id, Link.TIMED_OUT));
             }

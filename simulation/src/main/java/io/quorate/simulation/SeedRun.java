@@ -102,7 +102,7 @@ public record SeedRun(
     /** Runs the seed after giving the observer a chance to attach to the cluster. */
     public Report runObserved(Consumer<SimulatedCluster> observer) {
         Simulation simulation = new Simulation(seed, firstTopology(), featuresOn(), plan(), bug);
-        observer.accept(simulation.cluster());
+        observer.accept(simulation.cluster);
         Optional<Failure> failure = Optional.empty();
         try {
             simulation.run(faultyMillis * Now.NANOS_PER_MILLI, RECOVERY_MILLIS * Now.NANOS_PER_MILLI);
@@ -112,15 +112,15 @@ public record SeedRun(
             // A failed assertion in the core is a violation too.
             failure = Optional.of(new Failure(Invariant.CORE_CHECK, thrown.toString()));
         }
-        SimulatedCluster cluster = simulation.cluster();
+        SimulatedCluster cluster = simulation.cluster;
         return new Report(
                 "%016x".formatted(cluster.time.traceHash()),
                 cluster.time.executedSteps(),
-                simulation.clients().operations(),
-                simulation.clients().applied(),
-                simulation.clients().served(),
+                simulation.clients.operations(),
+                simulation.clients.applied(),
+                simulation.clients.served(),
                 cluster.time.nanos() / Now.NANOS_PER_MILLI,
-                cluster.coverage(),
+                cluster.coverage,
                 failure);
     }
 

@@ -50,14 +50,14 @@ final class Simulation implements Observer {
     private static final long EQUALITY_PAUSE_NANOS = 250 * Now.NANOS_PER_MILLI;
 
     private final long seed;
-    private final SimulatedCluster cluster;
+    final SimulatedCluster cluster;
     private final Timeline time;
-    private final ReplicaChecks invariants;
+    final ReplicaChecks invariants;
     private final DurabilityCheck durability;
     private final RedundancyCheck redundancy;
     private final PromiseCheck promises;
     private final DirectiveCheck directives;
-    private final Clients clients;
+    final Clients clients;
     private final Optional<GrowthScenario> growth;
     private final FaultInjector faults;
 
@@ -78,36 +78,24 @@ final class Simulation implements Observer {
         this.directives = new DirectiveCheck(cluster);
         this.redundancy = new RedundancyCheck(cluster, invariants);
         this.clients = new Clients(cluster, invariants, durability);
-        this.growth = cluster.nodes().map(nodes -> new GrowthScenario(cluster, nodes));
+        this.growth = cluster.nodes.map(nodes -> new GrowthScenario(cluster, nodes));
         this.faults = new FaultInjector(cluster, durability, plan);
         cluster.start(this);
-    }
-
-    SimulatedCluster cluster() {
-        return cluster;
-    }
-
-    ReplicaChecks invariants() {
-        return invariants;
-    }
-
-    Clients clients() {
-        return clients;
     }
 
     @Override
     public void onMessage(SimulatedWorker worker, Message message) {
         directives.received(worker.id, message);
-        clients.transactions().received(worker, message);
-        clients.restorePoints().received(message);
+        clients.transactions.received(worker, message);
+        clients.restorePoints.received(message);
     }
 
     @Override
     public void onEffect(SimulatedWorker worker, Effect effect) {
         promises.check(worker.member(), effect);
-        clients.transactions().steps().check(worker, effect);
+        clients.transactions.steps.check(worker, effect);
         if (effect instanceof Effect.ReportCommitPosition report) {
-            clients.restorePoints().add(report);
+            clients.restorePoints.add(report);
         }
     }
 
@@ -121,7 +109,7 @@ final class Simulation implements Observer {
         invariants.check(worker, core);
         if (!worker.id.equals(worker.member().process().id())
                 && ReplicaInspector.all(core).stream().anyMatch(ReplicaInspector::established)) {
-            cluster.coverage().used(Feature.LOOPS);
+            cluster.coverage.used(Feature.LOOPS);
         }
         faults.afterIteration(worker, core);
     }
@@ -176,7 +164,7 @@ final class Simulation implements Observer {
 
     private void growWithoutFaults(GrowthScenario scenario, long untilNanos) {
         scenario.start(false);
-        cluster.coverage().record(Coverage.GrowthEvent.GREW_WITHOUT_FAULTS);
+        cluster.coverage.record(Coverage.GrowthEvent.GREW_WITHOUT_FAULTS);
         time.after(GrowthScenario.SERVING_MICROS * 1_000, () -> {
             cluster.faultFreeUntil(Long.MAX_VALUE);
             scheduleClientCalls(untilNanos, true);
@@ -196,7 +184,7 @@ final class Simulation implements Observer {
     }
 
     private void scheduleClientCalls(long untilNanos, boolean faultFree) {
-        time.within(1_000, cluster.profile().maxCallPauseMicros(), () -> {
+        time.within(1_000, cluster.profile.maxCallPauseMicros(), () -> {
             if (time.nanos() < untilNanos) {
                 clients.operate(faultFree);
                 scheduleClientCalls(untilNanos, faultFree);
@@ -213,12 +201,12 @@ final class Simulation implements Observer {
     }
 
     private Optional<String> difference() {
-        ClusterMap map = cluster.controllers()
+        ClusterMap map = cluster.controllers
                 .active()
                 .flatMap(SimulatedController::core)
                 .orElseThrow()
                 .map();
-        for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
+        for (int partition = 0; partition < cluster.topology.partitions(); partition++) {
             PartitionRoute route = map.route(partition).orElseThrow();
             List<LogPosition> applied = route.configuration().members().stream()
                     .map(member -> appliedBy(member, route.partition()))

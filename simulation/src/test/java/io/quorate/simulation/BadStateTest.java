@@ -57,14 +57,14 @@ class BadStateTest {
             List.of(),
             new FaultPlan(List.of(), 0, 0, 2_000, false),
             Optional.empty());
-    private final SimulatedCluster cluster = simulation.cluster();
+    private final SimulatedCluster cluster = simulation.cluster;
     private final ResponseChecks responses =
-            new ResponseChecks(cluster, simulation.invariants(), new DurabilityCheck(cluster));
+            new ResponseChecks(cluster, simulation.invariants, new DurabilityCheck(cluster));
 
     private void runWithCalls(int calls) {
         cluster.time.runUntil(5 * SECOND_NANOS);
         for (int i = 0; i < calls; i++) {
-            simulation.clients().operate(false);
+            simulation.clients.operate(false);
             cluster.time.runUntil(cluster.time.nanos() + SECOND_NANOS / 10);
         }
     }
@@ -97,7 +97,7 @@ class BadStateTest {
 
     /** Returns a committed write. */
     private Entry committed() {
-        return simulation.invariants().committed(0).entries().stream()
+        return simulation.invariants.committed(0).entries.stream()
                 .filter(entry -> entry.changes().stream().anyMatch(change -> change instanceof Change.Put))
                 .findFirst()
                 .orElseThrow();
@@ -336,11 +336,11 @@ class BadStateTest {
     @Test
     void aCallWithoutAResponseIsDetected() {
         cluster.time.runUntil(5 * SECOND_NANOS);
-        cluster.workers().forEach(worker -> worker.pause(60 * SECOND_NANOS));
-        simulation.clients().operate(false);
+        cluster.workers.forEach(worker -> worker.pause(60 * SECOND_NANOS));
+        simulation.clients.operate(false);
         cluster.time.runUntil(15 * SECOND_NANOS);
 
-        assertViolates(Invariant.ANSWERED_IN_TIME, () -> simulation.clients().check());
+        assertViolates(Invariant.ANSWERED_IN_TIME, () -> simulation.clients.check());
     }
 
     @Test
@@ -355,12 +355,12 @@ class BadStateTest {
     @Test
     void replicasThatNeverConvergeAreDetected() {
         runWithCalls(20);
-        SimulatedWorker follower = cluster.workers().stream()
+        SimulatedWorker follower = cluster.workers.stream()
                 .filter(worker -> ReplicaInspector.all(worker.core().orElseThrow()).stream()
                         .anyMatch(replica -> !replica.leads()))
                 .findFirst()
                 .orElseThrow();
-        cluster.workers().forEach(other -> {
+        cluster.workers.forEach(other -> {
             cluster.network.cut(follower.id, other.id);
             cluster.network.cut(other.id, follower.id);
         });

@@ -103,7 +103,7 @@ class LabTruthIT {
     }
 
     private String truth() {
-        PartitionState state = cluster.controllers()
+        PartitionState state = cluster.controllers
                 .active()
                 .flatMap(SimulatedController::core)
                 .orElseThrow()
@@ -111,7 +111,7 @@ class LabTruthIT {
                 .partition(0)
                 .orElseThrow();
         List<String> lines = new ArrayList<>(
-                cluster.workers().stream().map(LabTruthIT::truthOf).toList());
+                cluster.workers.stream().map(LabTruthIT::truthOf).toList());
         lines.add("term " + state.term() + ", "
                 + state.elected()
                         .map(elected -> elected.leader().worker() + " leads")

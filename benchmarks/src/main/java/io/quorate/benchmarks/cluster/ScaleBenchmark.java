@@ -95,13 +95,13 @@ public final class ScaleBenchmark implements Observer {
         pass(SETTLE_MILLIS);
         results.accept(measure("none, for 10 s", () -> pass(10_000), false, () -> true));
         int fairShare =
-                cluster.topology().partitions() * REPLICAS / (cluster.workers().size() + 1);
+                cluster.topology.partitions() * REPLICAS / (cluster.workers.size() + 1);
         results.accept(
                 measure("a worker is added", cluster::join, false, () -> replicasOfNewest() >= fairShare * 3 / 4));
         pass(SETTLE_MILLIS);
-        results.accept(measure("a worker is killed", cluster.workers().getFirst()::crash, true, this::isHealed));
+        results.accept(measure("a worker is killed", cluster.workers.getFirst()::crash, true, this::isHealed));
         pass(SETTLE_MILLIS);
-        List<SimulatedWorker> zone = cluster.workers().stream()
+        List<SimulatedWorker> zone = cluster.workers.stream()
                 .filter(worker -> cluster.zone(worker.id).equals(cluster.zone("w2")))
                 .toList();
         results.accept(
@@ -116,8 +116,8 @@ public final class ScaleBenchmark implements Observer {
         long failover = failsOver ? await(this::allKnowLiveLeaders, FAILOVER_STEP_MILLIS) - start : 0;
         long healed = await(isDone, STEP_MILLIS) - start;
         return new Result(
-                cluster.topology().workers() + 1,
-                cluster.topology().partitions(),
+                cluster.topology.workers() + 1,
+                cluster.topology.partitions(),
                 event,
                 failover / 1e9,
                 healed / 1e9,
@@ -142,7 +142,7 @@ public final class ScaleBenchmark implements Observer {
     }
 
     private Collection<PartitionState> partitions() {
-        return cluster.controllers().committedState().partitions().values();
+        return cluster.controllers.committedState().partitions().values();
     }
 
     private boolean isUp(Member member) {
@@ -150,7 +150,7 @@ public final class ScaleBenchmark implements Observer {
     }
 
     private boolean isHealed() {
-        return partitions().size() == cluster.topology().partitions()
+        return partitions().size() == cluster.topology.partitions()
                 && partitions().stream()
                         .allMatch(partition -> partition.established()
                                 && partition.configuration().members().stream()
@@ -160,7 +160,7 @@ public final class ScaleBenchmark implements Observer {
     }
 
     private long replicasOfNewest() {
-        Member newest = cluster.workers().getLast().member();
+        Member newest = cluster.workers.getLast().member();
         return partitions().stream()
                 .filter(partition -> partition.configuration().contains(newest))
                 .count();
@@ -168,7 +168,7 @@ public final class ScaleBenchmark implements Observer {
 
     /** Maps only get newer, so the oldest one decides. */
     private boolean allKnowLiveLeaders() {
-        ClusterMap oldest = cluster.workers().stream()
+        ClusterMap oldest = cluster.workers.stream()
                 .flatMap(worker -> worker.core().stream())
                 .map(WorkerCore::map)
                 .min(Comparator.comparingLong(ClusterMap::version))

@@ -31,7 +31,7 @@ public final class Dictionary {
      */
     public record Scanned(long cursor, long from, long to) {}
 
-    private final Tree tree;
+    final Tree tree;
     private boolean isHashed;
 
     Dictionary(Tree tree, boolean isHashed) {
@@ -41,10 +41,6 @@ public final class Dictionary {
 
     public boolean isHashed() {
         return isHashed;
-    }
-
-    Tree tree() {
-        return tree;
     }
 
     /** Takes the order of a dictionary that this new one replaces, so that a {@link #scan} continues in it. */
@@ -110,7 +106,7 @@ public final class Dictionary {
     private void admit(Bytes field) {
         if (field.length() > Overflow.MAX_PAGE_BYTES) {
             // A pop makes three more copies of a member than a put. A member that it could not take is refused.
-            tree.pages().admitCopy(field.length() / 2 * 3 + Overflow.CHUNK_BYTES);
+            tree.pages.admitCopy(field.length() / 2 * 3 + Overflow.CHUNK_BYTES);
         }
     }
 
@@ -131,7 +127,7 @@ public final class Dictionary {
         }
         isHashed = true;
         TreeBuilder builder = new TreeBuilder(tree);
-        tree.pages().hold((long) Long.BYTES * elements.size());
+        tree.pages.hold((long) Long.BYTES * elements.size());
         Bytes previous = null;
         for (T element : new SortedView<>(elements, each -> sortKey(field.apply(each)), Comparator.comparing(field))) {
             Bytes name = field.apply(element);
@@ -207,7 +203,7 @@ public final class Dictionary {
     }
 
     private int indexOf(Bytes field) {
-        tree.pages().admitCopy(field.length());
+        tree.pages.admitCopy(field.length());
         return tree.root().indexOf(field);
     }
 

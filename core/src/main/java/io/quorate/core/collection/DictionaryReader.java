@@ -56,15 +56,15 @@ public final class DictionaryReader {
 
     /** Visits the fields from position {@code from} to {@code to}, exclusive, with their values. */
     public static void visit(Dictionary source, long from, long to, BiConsumer<Bytes, Bytes> visitor) {
-        source.tree().pages().admit(to - from);
+        source.tree.pages.admit(to - from);
         int prefix = source.isHashed() ? Dictionary.HASH_BYTES : 0;
-        new TreeReader(source.tree(), from, to)
+        new TreeReader(source.tree, from, to)
                 .forEachRemaining(item -> visitor.accept(keep(source, item.key(), prefix), item.value()));
     }
 
     /** Passes on one result for each distinct field, in the order of a hashed dictionary. */
     public static <T> void union(List<Dictionary> inputs, Combiner<T> combiner, Consumer<T> results) {
-        inputs.forEach(input -> input.tree().pages().admit(input.size()));
+        inputs.forEach(input -> input.tree.pages.admit(input.size()));
         List<Iterator<Item>> opened = new ArrayList<>();
         PageUnavailable.forEach(inputs, input -> opened.add(ascending(input)));
         PriorityQueue<Cursor> cursors = new PriorityQueue<>(DictionaryReader::compare);
@@ -114,16 +114,16 @@ public final class DictionaryReader {
 
     private static Iterator<Item> ascending(Dictionary source) {
         if (source.isHashed()) {
-            return new TreeReader(source.tree(), 0, source.size());
+            return new TreeReader(source.tree, 0, source.size());
         }
-        List<Item> items = source.tree().examine(0, source.size());
+        List<Item> items = source.tree.examine(0, source.size());
         items.replaceAll(Dictionary::hashed);
         items.sort((one, other) -> one.key().compareTo(other.key()));
         return items.iterator();
     }
 
     private static Bytes keep(Dictionary source, Bytes key, int prefix) {
-        source.tree().pages().hold(FIELD_HEAP_BYTES + (long) key.length());
+        source.tree.pages.hold(FIELD_HEAP_BYTES + (long) key.length());
         return key.view(prefix, key.length());
     }
 }

@@ -31,7 +31,7 @@ final class SizeEstimate {
 
     /** May throw {@link PageUnavailable}. */
     static long of(Tree tree, int samples, boolean isCompact) {
-        SizeEstimate estimate = new SizeEstimate(tree.pages(), isCompact);
+        SizeEstimate estimate = new SizeEstimate(tree.pages, isCompact);
         List<Page> level = List.of(tree.root());
         while (level.getFirst().height() > 1) {
             level = estimate.descend(level, Math.max(MIN_INTERIOR_SAMPLES, samples));

@@ -74,8 +74,8 @@ public final class Tree {
 
     private record SplitPage(Bytes separator, Page page) {}
 
-    private final PageBuffer pages;
-    private final int inlineBytes;
+    final PageBuffer pages;
+    final int inlineBytes;
     private Page root;
     private long size;
 
@@ -98,14 +98,6 @@ public final class Tree {
     void root(Page built) {
         root = built;
         size = UNCOUNTED;
-    }
-
-    PageBuffer pages() {
-        return pages;
-    }
-
-    int inlineBytes() {
-        return inlineBytes;
     }
 
     /** Whether the root is a leaf, and would still be with that many more bytes. */

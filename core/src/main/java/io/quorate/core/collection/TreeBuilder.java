@@ -63,12 +63,12 @@ public final class TreeBuilder {
             throw new IllegalArgumentException("the tree is not empty");
         }
         this.tree = tree;
-        this.pages = tree.pages();
+        this.pages = tree.pages;
     }
 
     /** Gives an empty collection the content of another of its type. Nothing is hashed or sorted. */
     public static void copy(StoredCollection source, StoredCollection target) {
-        source.primary().pages().admit(source.primary().size());
+        source.primary().pages.admit(source.primary().size());
         List<Tree> trees = List.of(source.primary(), source.secondary());
         Iterator<Tree> copies = List.of(target.primary(), target.secondary()).iterator();
         PageUnavailable.forEach(trees, tree -> {
@@ -85,7 +85,7 @@ public final class TreeBuilder {
     public void add(Bytes key, Bytes value) {
         int bytes = BytePacker.sizeOf(key) + BytePacker.sizeOf(value);
         if (open.isEmpty()) {
-            open.add(newPage(0, Bytes.EMPTY, Math.max(tree.inlineBytes(), 1 + bytes)));
+            open.add(newPage(0, Bytes.EMPTY, Math.max(tree.inlineBytes, 1 + bytes)));
         } else if (open.getFirst().bytes + (long) bytes > open.getFirst().capacity) {
             int leafBytes = ++leaves < ORDINARY_LEAVES ? Tree.LEAF_BYTES : LARGE_LEAF_BYTES;
             advance(0, Tree.shortestSeparator(lastKey, key), Math.max(leafBytes, 1 + bytes));

@@ -25,7 +25,7 @@ final class TreeMerger {
     /** @param replaced see {@link Tree#putAll} */
     TreeMerger(Tree tree, BiConsumer<Bytes, Bytes> replaced) {
         this.tree = tree;
-        this.pages = tree.pages();
+        this.pages = tree.pages;
         this.replaced = replaced;
     }
 

@@ -44,7 +44,7 @@ public final class TreeReader implements Iterator<Item> {
     /** Reads the pages of the items from {@code from} to {@code to}, exclusive; may throw {@link PageUnavailable}. */
     public TreeReader(Tree tree, long from, long to) {
         Objects.checkFromToIndex(from, to, tree.size());
-        pages = tree.pages();
+        pages = tree.pages;
         page = tree.root();
         remaining = to - from;
         long skipped = from;

@@ -142,8 +142,8 @@ final class ActiveController {
 
         this.drains = new Drains(state, workers);
         this.adminRequests = new AdminRequests(state, settingRequests, upgrades, drains, salvage);
-        this.initialPlacement = new InitialPlacement(partitions.replacement(), settings.expectedWorkers(), now);
-        this.balancer = new Balancer(partitions.replacement(), partitions::tracker, settings, now);
+        this.initialPlacement = new InitialPlacement(partitions.replacement, settings.expectedWorkers(), now);
+        this.balancer = new Balancer(partitions.replacement, partitions::tracker, settings, now);
         this.mapSender = new MapSender(state, workers, maps);
         this.events = new RecentEvents(settings.id(), state, now);
         this.votes = new Votes(settings.id(), epoch, state, workers, events, rules);
@@ -398,12 +398,12 @@ final class ActiveController {
         MetadataBatch batch = new MetadataBatch();
         if (migration.isPending()) {
             migration.propose(now, batch);
-        } else if (salvage.request().record().isPresent()) {
+        } else if (salvage.request.record().isPresent()) {
             salvage.propose(batch);
         } else if (salvage.isRequired()) {
             registrations.propose(now, batch, effects);
             settingRequests.propose(batch, effects);
-            drains.request().propose(batch);
+            drains.request.propose(batch);
         } else if (state.cluster().isEmpty()) {
             newCluster.propose(settings, rules.initialLevel(), batch);
         } else {

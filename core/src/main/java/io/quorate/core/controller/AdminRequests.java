@@ -113,6 +113,6 @@ final class AdminRequests {
 
     private Stream<PendingChange> allPending() {
         return Stream.concat(
-                Stream.of(upgrades.request(), drains.request(), salvage.request()), pending.values().stream());
+                Stream.of(upgrades.request, drains.request, salvage.request), pending.values().stream());
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 final class Drains {
     private final ClusterState state;
     private final Workers workers;
-    private final PendingChange request = new PendingChange();
+    final PendingChange request = new PendingChange();
 
     Drains(ClusterState state, Workers workers) {
         this.state = state;
@@ -123,9 +123,5 @@ final class Drains {
                 .filter(growth ->
                         growth.replacedNodes().contains(worker.loop().process().id()))
                 .isPresent();
-    }
-
-    PendingChange request() {
-        return request;
     }
 }

@@ -39,11 +39,11 @@ final class PartitionReconciler {
 
     private final ClusterState state;
     private final Workers workers;
-    private final PartitionIndex index;
+    final PartitionIndex index;
     private final SortedMap<Integer, PartitionTracker> trackers = new TreeMap<>();
     private final Election election;
     private final LeaderMonitor leaderMonitor;
-    private final Replacement replacement;
+    final Replacement replacement;
 
     /** Changed since they were last visited. */
     private final BitSet dirty = new BitSet();
@@ -65,14 +65,6 @@ final class PartitionReconciler {
         this.replacement = new Replacement(state, workers, index, new BusyPartitions(), rules);
         int unestablished = index.unestablished().cardinality();
         state.partitions().values().forEach(partition -> track(partition, unestablished, now));
-    }
-
-    PartitionIndex index() {
-        return index;
-    }
-
-    Replacement replacement() {
-        return replacement;
     }
 
     PartitionTracker tracker(int partition) {

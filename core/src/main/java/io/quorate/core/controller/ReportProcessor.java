@@ -176,7 +176,7 @@ final class ReportProcessor {
             partitions.tracker(partition).forget(worker);
             partitions.markDirty(partition);
         });
-        BitSet assigned = partitions.index().of(worker);
+        BitSet assigned = partitions.index.of(worker);
         assigned.stream().forEach(partition -> partitions.tracker(partition).forget(worker));
         tracker.restarted(now);
         workers.clearUnreachable(worker);

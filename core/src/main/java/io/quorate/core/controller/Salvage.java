@@ -40,7 +40,7 @@ final class Salvage {
     private final PartitionReconciler partitions;
     private final StaleDisks staleDisks;
     private final long reportDeadlineNanos;
-    private final PendingChange request = new PendingChange();
+    final PendingChange request = new PendingChange();
 
     /** When the state was last found to be missing committed changes, by a recovery or by {@link #rollbackDetected}. */
     private OptionalLong recoveredMillis;
@@ -102,7 +102,7 @@ final class Salvage {
                         .sorted()
                         .toList(),
                 affected.stream()
-                        .filter(each -> !each.isLossless())
+                        .filter(each -> !each.lossless)
                         .map(SurvivingReplicas::loss)
                         .toList(),
                 Stream.concat(
@@ -141,7 +141,7 @@ final class Salvage {
             boolean hasStaleDisk = state.partition(number)
                     .filter(partition -> stale.stream().map(Heartbeat::member).anyMatch(partition::needs))
                     .isPresent();
-            if (required || hasStaleDisk || !survivors.isLossless()) {
+            if (required || hasStaleDisk || !survivors.lossless) {
                 affected.add(survivors);
             }
         }
@@ -237,13 +237,9 @@ final class Salvage {
         request.propose(batch);
     }
 
-    PendingChange request() {
-        return request;
-    }
-
     private List<PartitionState> restarted(List<SurvivingReplicas> affected) {
         return affected.stream()
-                .flatMap(each -> each.salvagedState(VERSION_GAP, writeQuorum(), partitions.replacement()).stream())
+                .flatMap(each -> each.salvagedState(VERSION_GAP, writeQuorum(), partitions.replacement).stream())
                 .toList();
     }
 

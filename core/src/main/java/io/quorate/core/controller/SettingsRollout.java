@@ -72,7 +72,7 @@ final class SettingsRollout {
         Workers workers = controller.workers;
         if (behind.stream()
                 .anyMatch(partition -> workers.canElect(partition)
-                        && controller.partitions.replacement().canProgress(partition))) {
+                        && controller.partitions.replacement.canProgress(partition))) {
             return "";
         }
         if (!behind.stream().allMatch(workers::canElect)) {

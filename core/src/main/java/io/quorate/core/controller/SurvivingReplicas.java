@@ -30,7 +30,8 @@ final class SurvivingReplicas {
     private final PartitionTracker tracker;
     private final Workers workers;
     private final SortedMap<Member, PartitionReport> held = new TreeMap<>();
-    private final boolean lossless;
+    /** Whether the most up-to-date surviving log is guaranteed to contain every acknowledged write. */
+    final boolean lossless;
 
     /**
      * @param stale whether the controller's state may be missing committed commands
@@ -53,11 +54,6 @@ final class SurvivingReplicas {
                 ? hasNoLaterLeader()
                 : committedState.map(workers::canElect).orElse(true);
         held.putAll(staleReplicas);
-    }
-
-    /** Whether the most up-to-date surviving log is guaranteed to contain every acknowledged write. */
-    boolean isLossless() {
-        return lossless;
     }
 
     /**

@@ -28,7 +28,7 @@ final class Upgrades {
     private final Workers workers;
     private final SortedMap<String, Software> controllers;
     private final ControllerRules rules;
-    private final PendingChange request = new PendingChange();
+    final PendingChange request = new PendingChange();
 
     /** @param controllers a live view of each controller's release; empty before the first probe */
     Upgrades(ClusterState state, Workers workers, SortedMap<String, Software> controllers, ControllerRules rules) {
@@ -68,10 +68,6 @@ final class Upgrades {
         return request.record().stream()
                 .flatMap(record -> ((WorkersForgotten) record).workers().stream())
                 .toList();
-    }
-
-    PendingChange request() {
-        return request;
     }
 
     private Optional<String> problem(List<String> ids) {

@@ -17,7 +17,7 @@ final class Warnings {
         List<String> lines = new ArrayList<>();
         leaderRegion(settings, state).ifPresent(lines::add);
         lines.addAll(active.votes.warnings());
-        SortedSet<String> awaited = active.partitions.replacement().unreplacedInRegion();
+        SortedSet<String> awaited = active.partitions.replacement.unreplacedInRegion();
         if (!awaited.isEmpty()) {
             lines.add("the replicas on " + String.join(", ", awaited)
                     + " are not replaced, because writes would then be acknowledged within one region: bring those"

@@ -28,7 +28,7 @@ final class WorkerViews {
     WorkerViews(ClusterState state, ActiveController active) {
         this.state = state;
         this.active = active;
-        this.busy = active.balancer.busy().byLeader(state);
+        this.busy = active.balancer.busy.byLeader(state);
     }
 
     List<WorkerView> all(Now now) {
@@ -83,7 +83,7 @@ final class WorkerViews {
         if (led > 0) {
             return "; it still leads " + (led == 1 ? "a partition" : led + " partitions");
         }
-        int moved = active.partitions.index().preferredLeaders(worker.id());
+        int moved = active.partitions.index.preferredLeaders(worker.id());
         return moved == 0 ? "" : moved == 1 ? "; its leader has moved" : "; its " + moved + " leaders have moved";
     }
 

@@ -39,7 +39,8 @@ final class KeyOverlay {
 
     private PartitionView partition;
     private Budget budget;
-    private final List<UsedKey> all = new ArrayList<>();
+    /** The keys that the atomic command has used, in the order of first use. */
+    final List<UsedKey> all = new ArrayList<>();
     private final UsedKey first = new UsedKey();
 
     /** Null until a key has to be searched among many. */
@@ -90,11 +91,6 @@ final class KeyOverlay {
         listedPages = 0;
         listedKeys = 0;
         countedKeys = -1;
-    }
-
-    /** The keys that the atomic command has used, in the order of first use. */
-    List<UsedKey> all() {
-        return all;
     }
 
     private @Nullable UsedKey find(Bytes storedKey) {

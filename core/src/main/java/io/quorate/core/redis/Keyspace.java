@@ -63,7 +63,7 @@ public final class Keyspace {
         this.partition = partition;
         this.budget = new Budget();
         this.keys = new KeyOverlay(partition, budget);
-        this.changes = new ChangeSet(keys.all(), new PageOverlay(partition, budget));
+        this.changes = new ChangeSet(keys.all, new PageOverlay(partition, budget));
         this.takesStoredKeys = false;
     }
 

@@ -33,16 +33,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaRoles implements Replica.Role {
     public final int partition;
+    public final Replica replica;
+    public final Fencing fencing;
+    public final Follower follower;
+    public final ConsistencyCheck consistencyCheck;
+    public final SnapshotReceiver receiver;
+    public final CorruptionRepair corruptionRepair;
+    public final Verification verification;
+    public final ReplicaIndexes indexes;
     private final WorkerContext context;
     private final WorkerResources worker;
-    private final Replica replica;
-    private final Fencing fencing;
-    private final Follower follower;
-    private final ConsistencyCheck consistencyCheck;
-    private final SnapshotReceiver receiver;
-    private final CorruptionRepair corruptionRepair;
-    private final Verification verification;
-    private final ReplicaIndexes indexes;
     private @Nullable Leader leader;
     private long storedBytes;
 
@@ -59,39 +59,7 @@ public final class ReplicaRoles implements Replica.Role {
         this.verification = new Verification(replica, context);
         this.indexes = new ReplicaIndexes(replica, context, worker.backpressure());
         replica.committed(context.rules.committedAtStart(
-                recovered.commitIndex(), replica.log().last().index()));
-    }
-
-    public Replica replica() {
-        return replica;
-    }
-
-    public Fencing fencing() {
-        return fencing;
-    }
-
-    public Follower follower() {
-        return follower;
-    }
-
-    public SnapshotReceiver receiver() {
-        return receiver;
-    }
-
-    public ConsistencyCheck consistencyCheck() {
-        return consistencyCheck;
-    }
-
-    public CorruptionRepair corruptionRepair() {
-        return corruptionRepair;
-    }
-
-    public Verification verification() {
-        return verification;
-    }
-
-    public ReplicaIndexes indexes() {
-        return indexes;
+                recovered.commitIndex(), replica.log.last().index()));
     }
 
     public Optional<Leader> leader() {
@@ -206,7 +174,7 @@ public final class ReplicaRoles implements Replica.Role {
     public void taskEnded(LongTask task) {
         boolean wasUpdate = indexes.taskEnded(task);
         if (leader != null && wasUpdate) {
-            leader.searches().updated();
+            leader.searches.updated();
         } else if (leader != null) {
             leader.taskEnded(task);
         } else {
@@ -236,10 +204,10 @@ public final class ReplicaRoles implements Replica.Role {
     @Override
     public void trimLog() {
         if (leader == null) {
-            replica.log()
-                    .trim(replica.table().applied().index(), worker.memory().retainedBytes());
+            replica.log
+                    .trim(replica.table.applied().index(), worker.memory().retainedBytes());
         } else {
-            leader.quorum().replicator.trimLog(storedBytes);
+            leader.quorum.replicator.trimLog(storedBytes);
         }
     }
 
@@ -253,7 +221,7 @@ public final class ReplicaRoles implements Replica.Role {
 
     /** Returns the estimated size in the store, including unflushed data. */
     public long sizeBytes() {
-        return storedBytes + replica.table().unflushedBytes();
+        return storedBytes + replica.table.unflushedBytes();
     }
 
     public PartitionReport report() {
@@ -262,13 +230,13 @@ public final class ReplicaRoles implements Replica.Role {
                 replica.term(),
                 role(),
                 leader != null && leader.isEstablished(),
-                replica.log().last(),
-                replica.log().termEnds(replica.commitIndex()),
+                replica.log.last(),
+                replica.log.termEnds(replica.commitIndex()),
                 replica.commitIndex(),
-                replica.table().applied().index(),
+                replica.table.applied().index(),
                 sizeBytes(),
                 replica.isCorrupted(),
                 verification.isComplete(),
-                leader == null ? List.of() : leader.quorum().peers());
+                leader == null ? List.of() : leader.quorum.peers());
     }
 }

@@ -58,7 +58,7 @@ public final class Checkpoint {
         rewrite.run();
         lastCopy = log.lastSequence();
         for (ReplicaRoles roles : replicas.all()) {
-            Replica replica = roles.replica();
+            Replica replica = roles.replica;
             belowSequence = Math.min(belowSequence, replica.firstUnappliedSequence());
             replica.flushForCheckpoint().ifPresent(table -> outstanding.put(replica.partition, table));
         }
@@ -66,7 +66,7 @@ public final class Checkpoint {
     }
 
     private boolean anyInstalling() {
-        return replicas.all().stream().map(ReplicaRoles::replica).anyMatch(Replica::isInstalling);
+        return replicas.all().stream().map(roles -> roles.replica).anyMatch(Replica::isInstalling);
     }
 
     void flushed(int partition, FrozenTable table) {

@@ -58,7 +58,7 @@ final class DirectiveHandler {
                 }
             }
             case Directive.Drop drop ->
-                replica.filter(held -> held.replica().term() <= drop.term()).ifPresent(held -> drop(held, drop));
+                replica.filter(held -> held.replica.term() <= drop.term()).ifPresent(held -> drop(held, drop));
             case Directive.Fence fence ->
                 replica.ifPresentOrElse(
                         held -> held.fence(controller, fence), () -> notHeld(controller, fence.partition()));
@@ -66,8 +66,8 @@ final class DirectiveHandler {
                 replica.ifPresentOrElse(held -> lead(held, lead), () -> notHeld(controller, lead.partition()));
             case Directive.SetLearners setLearners ->
                 replica.flatMap(ReplicaRoles::leader)
-                        .filter(leader -> leader.quorum().term.number() == setLearners.term())
-                        .ifPresent(leader -> leader.quorum().updateLearners(setLearners.learners()));
+                        .filter(leader -> leader.quorum.term.number == setLearners.term())
+                        .ifPresent(leader -> leader.quorum.updateLearners(setLearners.learners()));
         }
     }
 
@@ -94,16 +94,16 @@ final class DirectiveHandler {
         long term = before == null ? directive.term() : Math.max(directive.term(), before.term());
         ReplicaRoles roles =
                 new ReplicaRoles(RecoveredReplica.empty(directive.partition(), generation, term), worker, responder);
-        Replica replica = roles.replica();
+        Replica replica = roles.replica;
         replica.termWrittenAt(replica.persist(new LogRecord.ReplicaCreated(directive.partition(), term, generation)));
         replicas.add(roles);
-        replica.table().ignoreStoreUntil(replica.flush());
+        replica.table.ignoreStoreUntil(replica.flush());
         context.reports.changed(directive.partition());
     }
 
     private void drop(ReplicaRoles replica, Directive.Drop directive) {
-        long term = Math.max(directive.term(), replica.replica().term());
-        int generation = replica.replica().lastGeneration();
+        long term = Math.max(directive.term(), replica.replica.term());
+        int generation = replica.replica.lastGeneration();
         replica.close();
         replicas.remove(replica.partition);
         ReplicaMeta meta = ReplicaMeta.dropped(replica.partition, generation, term);

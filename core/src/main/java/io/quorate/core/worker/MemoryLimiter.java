@@ -43,18 +43,18 @@ public final class MemoryLimiter {
         boolean awaitsDrop = false;
         long deletions = 0;
         for (ReplicaRoles roles : replicas.all()) {
-            Replica replica = roles.replica();
+            Replica replica = roles.replica;
             led += roles.leads() ? 1 : 0;
             storedBytes += roles.sizeBytes();
             ledBytes += roles.leads() ? roles.sizeBytes() : 0;
-            tableBytes += replica.table().bytes();
-            unflushedBytes += replica.table().unflushedBytes();
-            logBytes += replica.log().bytes();
+            tableBytes += replica.table.bytes();
+            unflushedBytes += replica.table.unflushedBytes();
+            logBytes += replica.log.bytes();
             uncommittedBytes += roles.leads() ? replica.uncommittedBytes() : 0;
-            idempotencyRecords += replica.table().idempotencyRecords();
-            awaitsClearing |= replica.table().awaitsClearing();
-            awaitsDrop |= replica.table().awaitsDrop();
-            deletions += replica.table().deletions();
+            idempotencyRecords += replica.table.idempotencyRecords();
+            awaitsClearing |= replica.table.awaitsClearing();
+            awaitsDrop |= replica.table.awaitsDrop();
+            deletions += replica.table.deletions();
         }
         return new ReplicaTotals(
                 replicas.all().size(),
@@ -120,7 +120,7 @@ public final class MemoryLimiter {
         long freed = 0;
         for (ReplicaRoles roles : replicas.all()) {
             if (freed < wantedBytes) {
-                freed += roles.replica().table().evictFlushed();
+                freed += roles.replica.table.evictFlushed();
             }
         }
         memory.tables.caches.evict(wantedBytes - freed);
@@ -135,7 +135,7 @@ public final class MemoryLimiter {
     private void trimLogs(long share) {
         for (ReplicaRoles roles : replicas.all()) {
             trim(roles, share);
-            if (roles.replica().log().bytes() > 2 * share) {
+            if (roles.replica.log.bytes() > 2 * share) {
                 // One entry can be larger than the share.
                 trim(roles, 0);
             }
@@ -143,10 +143,10 @@ public final class MemoryLimiter {
     }
 
     private static void trim(ReplicaRoles roles, long retainedBytes) {
-        Replica replica = roles.replica();
+        Replica replica = roles.replica;
         roles.leader()
                 .ifPresentOrElse(
-                        leader -> leader.quorum().replicator.trimLogTo(retainedBytes),
-                        () -> replica.log().trim(replica.table().applied().index(), retainedBytes));
+                        leader -> leader.quorum.replicator.trimLogTo(retainedBytes),
+                        () -> replica.log.trim(replica.table.applied().index(), retainedBytes));
     }
 }

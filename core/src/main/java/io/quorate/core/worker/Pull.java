@@ -32,7 +32,7 @@ final class Pull {
         for (ReplicaRoles replica : replicas.all()) {
             if (!replica.leads()) {
                 pending.add(replica.partition);
-                replica.consistencyCheck().start(requestId, this::ended);
+                replica.consistencyCheck.start(requestId, this::ended);
             }
         }
         context.wakeBy(startedNanos + TIMEOUT_NANOS);

@@ -31,7 +31,7 @@ public final class ReplicaBackupService {
         replicas.all()
                 .forEach(roles -> roles.leader()
                         .filter(Leader::isEstablished)
-                        .ifPresent(leader -> leader.backupStream().reportCommitPosition(round)));
+                        .ifPresent(leader -> leader.backupStream.reportCommitPosition(round)));
     }
 
     public void stop() {
@@ -46,13 +46,13 @@ public final class ReplicaBackupService {
         Optional<Replica> intact = replica(partition).filter(held -> !held.isInstalling() && !held.isCorrupted());
         intact.ifPresent(replica -> {
             replica.flush();
-            replica.store()
+            replica.store
                     .submit(new Effect.OpenBackupSnapshot(
                             partition,
                             requestId,
-                            replica.table().applied(),
-                            replica.table().logTimeMillis(),
-                            replica.table().clockOffset()));
+                            replica.table.applied(),
+                            replica.table.logTimeMillis(),
+                            replica.table.clockOffset()));
         });
         return intact.isPresent();
     }
@@ -68,20 +68,20 @@ public final class ReplicaBackupService {
     /** Whether the replica's log reaches the restore position or has an unapplied put or an open transaction. */
     public boolean logConflictsWith(Restore restore, int partition) {
         return replica(partition)
-                .filter(held -> held.log().last().index() >= restore.position().index()
+                .filter(held -> held.log.last().index() >= restore.position().index()
                         || hasUnappliedKey(held)
                         || !held.transactions().isEmpty())
                 .isPresent();
     }
 
     private static boolean hasUnappliedKey(Replica replica) {
-        return replica.log().from(replica.table().applied().index() + 1, Long.MAX_VALUE).stream()
+        return replica.log.from(replica.table.applied().index() + 1, Long.MAX_VALUE).stream()
                 .flatMap(entry -> entry.changes().stream())
                 .anyMatch(change -> change instanceof Change.Put
                         || (change instanceof Change.PutSystem renew && SystemKeys.isTransactionId(renew.id())));
     }
 
     private Optional<Replica> replica(int partition) {
-        return replicas.find(partition).map(ReplicaRoles::replica);
+        return replicas.find(partition).map(roles -> roles.replica);
     }
 }

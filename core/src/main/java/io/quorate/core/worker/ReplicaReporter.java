@@ -118,7 +118,7 @@ public final class ReplicaReporter {
         List<Integer> stalled = new ArrayList<>();
         for (int p : context.reports.awaitingQuorum()) {
             Optional<StallDetector> waiting =
-                    replicas.leader(p).map(leader -> leader.quorum().stall).filter(StallDetector::awaitsQuorum);
+                    replicas.leader(p).map(leader -> leader.quorum.stall).filter(StallDetector::awaitsQuorum);
             context.reports.awaitsQuorum(p, waiting.isPresent());
             if (waiting.filter(StallDetector::isStalled).isPresent()) {
                 stalled.add(p);

@@ -56,7 +56,7 @@ final class ReplicationHandler {
         if (request instanceof Replication.Append append) {
             // Sampled on arrival, even before registration, because a deferred sample would be stale.
             replicas.find(append.partition())
-                    .ifPresent(held -> held.replica().clock().observe(append.term(), append.logTimeMillis()));
+                    .ifPresent(held -> held.replica.clock.observe(append.term(), append.logTimeMillis()));
         }
         if (context.isRegistered()) {
             handle(from, request);
@@ -79,32 +79,32 @@ final class ReplicationHandler {
             return;
         }
         switch (request) {
-            case Replication.Append append -> replica.follower().append(append);
-            case Replication.Trace trace -> replica.follower().traces().start(trace);
-            case Replication.LeaseRequest lease -> replica.follower().grant(lease);
-            case Replication.SnapshotChunk chunk -> replica.receiver().chunk(chunk);
+            case Replication.Append append -> replica.follower.append(append);
+            case Replication.Trace trace -> replica.follower.traces.start(trace);
+            case Replication.LeaseRequest lease -> replica.follower.grant(lease);
+            case Replication.SnapshotChunk chunk -> replica.receiver.chunk(chunk);
             case Replication.ChecksumRequest wanted ->
                 leading(replica, wanted).ifPresent(leader -> {
-                    replica.consistencyCheck().requestedBy(from, wanted.comparison());
+                    replica.consistencyCheck.requestedBy(from, wanted.comparison());
                     leader.checksum(wanted.comparison());
                 });
             case Replication.RepairRequest wanted ->
-                leading(replica, wanted).ifPresent(leader -> leader.quorum().repair(from));
+                leading(replica, wanted).ifPresent(leader -> leader.quorum.repair(from));
         }
     }
 
     private static Optional<Leader> leading(ReplicaRoles replica, Replication.Request request) {
         return replica.leader()
-                .filter(leader -> leader.quorum().term.number() == request.term() && leader.isEstablished());
+                .filter(leader -> leader.quorum.term.number == request.term() && leader.isEstablished());
     }
 
     void reply(Replication.Reply reply) {
         Optional<ReplicaRoles> replica = replicas.find(reply.partition());
         if (reply instanceof Replication.ChecksumReply digest) {
-            replica.ifPresent(held -> held.consistencyCheck().leaderReplied(digest));
+            replica.ifPresent(held -> held.consistencyCheck.leaderReplied(digest));
         } else {
             replica.flatMap(ReplicaRoles::leader)
-                    .ifPresent(leader -> leader.quorum().handleReply(reply));
+                    .ifPresent(leader -> leader.quorum.handleReply(reply));
         }
     }
 }

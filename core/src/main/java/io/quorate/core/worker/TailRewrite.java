@@ -66,7 +66,7 @@ final class TailRewrite {
 
     private List<Replica> waitingSinceBefore(long sequence) {
         return replicas.all().stream()
-                .map(ReplicaRoles::replica)
+                .map(roles -> roles.replica)
                 .filter(replica -> replica.firstUnappliedSequence() < sequence)
                 .sorted(Comparator.comparingLong(Replica::firstUnappliedSequence))
                 .toList();

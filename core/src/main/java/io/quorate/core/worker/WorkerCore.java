@@ -68,6 +68,9 @@ public final class WorkerCore {
     /** How often the leaders of this worker can answer each other in one iteration. */
     private static final int MAX_LOCAL_ROUNDS = 16;
 
+    public final Checkpoint checkpoint;
+    public final ReplicaReporter reports;
+    public final MemoryLimiter memory;
     private final MutableContext context;
     private final WorkerResources resources;
     private final Replicas replicas = new Replicas();
@@ -77,9 +80,6 @@ public final class WorkerCore {
     private final LocalReads localReads;
     private final DirectiveHandler directives;
     private final ReplicationHandler replication;
-    private final Checkpoint checkpoint;
-    private final ReplicaReporter reports;
-    private final MemoryLimiter memory;
     private final Map<Long, Pull> pulls = new TreeMap<>();
 
     /** @param lastSequence the sequence number of the last record in the shared log */
@@ -107,10 +107,10 @@ public final class WorkerCore {
         for (RecoveredReplica recovered : recovery.held()) {
             ReplicaRoles roles = new ReplicaRoles(recovered, resources, requests);
             replicas.add(roles);
-            roles.fencing().assumePromise();
-            FrozenTable first = roles.replica().flush();
+            roles.fencing.assumePromise();
+            FrozenTable first = roles.replica.flush();
             if (recovered.state().applied().equals(LogPosition.START)) {
-                roles.replica().table().ignoreStoreUntil(first);
+                roles.replica.table.ignoreStoreUntil(first);
             }
         }
         recovery.dropped().forEach(directives::restoreTombstone);
@@ -125,8 +125,8 @@ public final class WorkerCore {
     public void attach(SearchEngine engine) {
         context.attach(engine);
         for (ReplicaRoles roles : replicas.all()) {
-            if (roles.indexes().isActive()) {
-                roles.indexes().compareAll();
+            if (roles.indexes.isActive()) {
+                roles.indexes.compareAll();
             }
         }
     }
@@ -135,19 +135,19 @@ public final class WorkerCore {
     public void indexesFound(int partition, Now now) {
         context.at(now);
         replicas.find(partition)
-                .map(ReplicaRoles::indexes)
+                .map(roles -> roles.indexes)
                 .filter(indexes -> !indexes.isActive())
                 .ifPresent(ReplicaIndexes::compareAll);
     }
 
     public void attachClients(Withdrawals withdrawals) {
-        gateway.retries().attach(withdrawals);
+        gateway.retries.attach(withdrawals);
     }
 
     /** See {@link WorkerService#clientLeft}. */
     public void clientLeft(Now now) {
         context.at(now);
-        gateway.retries().withdrawTransactions();
+        gateway.retries.withdrawTransactions();
     }
 
     /** Installs a newer partition map; an older one is ignored. */
@@ -159,7 +159,7 @@ public final class WorkerCore {
     private void install(ClusterMap map) {
         if (map.supersedes(context.map())) {
             context.map(map);
-            replicas.all().forEach(replica -> replica.verification().poll());
+            replicas.all().forEach(replica -> replica.verification.poll());
             gateway.mapChanged();
         }
     }
@@ -217,7 +217,7 @@ public final class WorkerCore {
         gateway.linkUp(worker);
         replicas.all()
                 .forEach(replica -> replica.leader()
-                        .ifPresent(leader -> leader.quorum().replicator.linkUp(worker)));
+                        .ifPresent(leader -> leader.quorum.replicator.linkUp(worker)));
     }
 
     /** The outbound connection to a worker broke; in-flight messages may be lost. */
@@ -262,7 +262,7 @@ public final class WorkerCore {
      */
     public void block(long requestId, String user, RedisBatch request, long requestTimeoutNanos, Now now) {
         context.at(now);
-        gateway.blocked().add(requestId, user, request, requestTimeoutNanos);
+        gateway.blocked.add(requestId, user, request, requestTimeoutNanos);
     }
 
     /**
@@ -272,13 +272,13 @@ public final class WorkerCore {
      */
     public void unblock(long requestId, boolean isDisconnected, Now now) {
         context.at(now);
-        gateway.blocked().unblock(requestId, isDisconnected);
+        gateway.blocked.unblock(requestId, isDisconnected);
     }
 
     /** A forwarded request was not sent, because the link is down or full. */
     public void forwardDropped(long requestId, Now now) {
         context.at(now);
-        gateway.retries().requeue(requestId);
+        gateway.retries.requeue(requestId);
     }
 
     /** Checks all followers against their leaders; the result is an {@link Effect.PullDone}. */
@@ -302,33 +302,33 @@ public final class WorkerCore {
     /** A load completed. */
     public void loaded(int partition, long load, Optional<Record> record, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(held -> held.replica().storeReads().loaded(load, record));
+        replicas.find(partition).ifPresent(held -> held.replica.storeReads.loaded(load, record));
     }
 
     /** A scan completed. */
     public void scanned(int partition, long load, ScannedPage page, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(held -> held.replica().storeReads().scanned(load, page));
+        replicas.find(partition).ifPresent(held -> held.replica.storeReads.scanned(load, page));
     }
 
     /** Delivers the result of {@link Effect.Count}. */
     public void counted(int partition, long load, Optional<List<KeyCounts>> counts, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(held -> held.replica().storeReads().counted(load, counts));
+        replicas.find(partition).ifPresent(held -> held.replica.storeReads.counted(load, counts));
     }
 
     /** A load or scan found corrupt data. */
     public void loadFailed(int partition, long load, Now now) {
         corrupted(partition, now);
-        replicas.find(partition).ifPresent(held -> held.replica().storeReads().failed(load));
+        replicas.find(partition).ifPresent(held -> held.replica.storeReads.failed(load));
     }
 
     /** Part of a replica's stored state is unreadable. */
     public void corrupted(int partition, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(replica -> {
-            replica.corruptionRepair().found();
-            replica.verification().poll();
+            replica.corruptionRepair.found();
+            replica.verification.poll();
         });
     }
 
@@ -336,9 +336,9 @@ public final class WorkerCore {
     public void flushed(int partition, FrozenTable table, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(held -> {
-            held.replica().table().flushed(table);
+            held.replica.table.flushed(table);
             if (!held.leads()) {
-                held.replica().table().evictFlushed();
+                held.replica.table.evictFlushed();
             }
         });
         checkpoint.flushed(partition, table);
@@ -352,30 +352,30 @@ public final class WorkerCore {
     /** A snapshot chunk was read. */
     public void chunkRead(int partition, long transfer, Bytes chunk, boolean last, long estimatedBytes, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> replica.verification().chunkRead(transfer, last));
+        replicas.find(partition).ifPresent(replica -> replica.verification.chunkRead(transfer, last));
         replicas.leader(partition)
-                .ifPresent(leader -> leader.quorum().replicator.chunkRead(transfer, chunk, last, estimatedBytes));
+                .ifPresent(leader -> leader.quorum.replicator.chunkRead(transfer, chunk, last, estimatedBytes));
     }
 
     /** A snapshot chunk was staged. */
     public void chunkStaged(int partition, long transfer, int sequence, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> replica.receiver().staged(transfer, sequence));
+        replicas.find(partition).ifPresent(replica -> replica.receiver.staged(transfer, sequence));
     }
 
     /** A snapshot became the stored state. */
     public void snapshotInstalled(int partition, long transfer, Now now) {
         context.at(now);
         replicas.find(partition).ifPresent(replica -> {
-            replica.receiver().installed(transfer);
-            replica.verification().poll();
+            replica.receiver.installed(transfer);
+            replica.verification.poll();
         });
     }
 
     /** A digest of the stored state was computed. */
     public void digested(int partition, long comparison, long index, long digest, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> replica.consistencyCheck().digested(comparison, index, digest));
+        replicas.find(partition).ifPresent(replica -> replica.consistencyCheck.digested(comparison, index, digest));
     }
 
     /** A search for records that had expired by {@code logTimeMillis} ended. */
@@ -417,10 +417,10 @@ public final class WorkerCore {
         }
         for (ReplicaRoles replica : replicas.all()) {
             replica.leader().ifPresent(Leader::tick);
-            replica.indexes().tick();
-            replica.fencing().poll();
-            replica.corruptionRepair().poll();
-            replica.verification().poll();
+            replica.indexes.tick();
+            replica.fencing.poll();
+            replica.corruptionRepair.poll();
+            replica.verification.poll();
         }
         gateway.tick();
         resources.redis().simple().tick();
@@ -455,26 +455,14 @@ public final class WorkerCore {
         return context.map();
     }
 
-    public Checkpoint checkpoint() {
-        return checkpoint;
-    }
-
-    public MemoryLimiter memory() {
-        return memory;
-    }
-
     /** Takes the state of the disk and the store, and tells whether writes are held back. */
     public Backpressure backpressure() {
         return resources.backpressure();
     }
 
-    public ReplicaReporter reports() {
-        return reports;
-    }
-
     /** Returns the number of client requests received, directly or forwarded. */
     public long requestCount() {
-        return gateway.requests().count() + requests.count();
+        return gateway.requests.count() + requests.count();
     }
 
     public List<HealthReport.PartitionLoad> takeLoads(long millis) {
@@ -483,7 +471,7 @@ public final class WorkerCore {
 
     /** Returns the slowest recent requests that this worker sent to leaders, slowest first. */
     public List<SlowRequests.Request> slowRequests(Now now) {
-        return gateway.requests().slowRequests.recent(now.monotonicNanos());
+        return gateway.requests.slowRequests.recent(now.monotonicNanos());
     }
 
     public TransactionCounts.Totals transactions(Now now) {
@@ -497,7 +485,7 @@ public final class WorkerCore {
     public ReplicaIndexes.Lag indexLag(Now now) {
         context.at(now);
         return replicas.all().stream()
-                .map(replica -> replica.indexes().lag())
+                .map(replica -> replica.indexes.lag())
                 .reduce(ReplicaIndexes.Lag.NONE, ReplicaIndexes.Lag::plus);
     }
 
@@ -516,7 +504,7 @@ public final class WorkerCore {
         Map<Integer, MemoryRange> known = new TreeMap<>();
         replicas.all()
                 .forEach(replica ->
-                        known.put(replica.partition, replica.replica().table().range(prefix, from, limit)));
+                        known.put(replica.partition, replica.replica.table.range(prefix, from, limit)));
         return known;
     }
 

@@ -40,7 +40,7 @@ class TreeBuilderTest {
     private static void check(Tree tree, Page parent, List<Long> numbers) {
         for (int index = 0; !parent.isLeaf() && parent.has(index); index++) {
             numbers.add(parent.child(index));
-            Page page = tree.pages().read(parent.child(index));
+            Page page = tree.pages.read(parent.child(index));
             assertThat(page.height()).isEqualTo(parent.height() - 1);
             assertThat(page.count()).isPositive().isEqualTo(parent.count(index));
             if (page.entries() > page.height() + 1) {

@@ -183,7 +183,7 @@ class TreeTest {
         fixture.misses = () -> true;
         assertThatThrownBy(() -> set.putAll(members, item -> item, (_, _) -> {}))
                 .isInstanceOf(PageUnavailable.class);
-        assertThat(fixture.reads).isEqualTo(set.tree().root().entries());
+        assertThat(fixture.reads).isEqualTo(set.tree.root().entries());
     }
 
     @ParameterizedTest

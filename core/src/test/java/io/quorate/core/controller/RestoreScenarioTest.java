@@ -36,7 +36,7 @@ class RestoreScenarioTest {
         rounds.received(
                 member.worker(),
                 new BackupMessage.RestoreProgress(
-                        rounds.restore(), member.disk(), problem.isEmpty() ? List.of(0, 1) : List.of(), problem),
+                        rounds.restore, member.disk(), problem.isEmpty() ? List.of(0, 1) : List.of(), problem),
                 cluster.now());
     }
 

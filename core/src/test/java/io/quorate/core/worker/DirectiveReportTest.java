@@ -42,22 +42,22 @@ class DirectiveReportTest {
         core.registered(NOW);
         send(new Directive.Create(0, 1, self));
         send(new Directive.Create(1, 1, self));
-        core.reports().takeAll();
-        assertThat(core.reports().isEmpty()).isTrue();
+        core.reports.takeAll();
+        assertThat(core.reports.isEmpty()).isTrue();
     }
 
     @Test
     void aDropRequiresAFullReport() {
         send(new Directive.Drop(0, 1));
 
-        assertThat(core.reports().isEmpty()).isFalse();
-        assertThat(core.reports().take(10)).isEmpty();
-        assertThat(core.reports().isFullReportDue()).isTrue();
-        assertThat(core.reports().takeAll())
+        assertThat(core.reports.isEmpty()).isFalse();
+        assertThat(core.reports.take(10)).isEmpty();
+        assertThat(core.reports.isFullReportDue()).isTrue();
+        assertThat(core.reports.takeAll())
                 .extracting(PartitionReport::partition)
                 .containsExactly(1);
-        assertThat(core.reports().isFullReportDue()).isFalse();
-        assertThat(core.reports().isEmpty()).isTrue();
+        assertThat(core.reports.isFullReportDue()).isFalse();
+        assertThat(core.reports.isEmpty()).isTrue();
     }
 
     @Test
@@ -65,19 +65,19 @@ class DirectiveReportTest {
         send(new Directive.Drop(2, 1));
         send(new Directive.Drop(0, 0));
 
-        assertThat(core.reports().isFullReportDue()).isFalse();
+        assertThat(core.reports.isFullReportDue()).isFalse();
     }
 
     @Test
     void aRedundantDirectiveTriggersAReport() {
         Directive.Lead lead = new Directive.Lead(0, 1, new Configuration(List.of(self), 1), List.of(), 1);
         send(lead);
-        core.reports().takeAll();
+        core.reports.takeAll();
 
         send(lead);
         send(new Directive.Create(1, 1, self));
 
-        assertThat(core.reports().take(10))
+        assertThat(core.reports.take(10))
                 .extracting(PartitionReport::partition)
                 .as("a controller that repeats the directive has not received the report")
                 .containsExactly(0, 1);
@@ -89,39 +89,39 @@ class DirectiveReportTest {
         core.endIteration(NOW);
         core.durable(100, NOW);
         core.endIteration(NOW);
-        assertThat(core.reports().take(10)).hasSize(1);
+        assertThat(core.reports.take(10)).hasSize(1);
 
         write(NOW);
 
-        assertThat(core.reports().isEmpty()).as("a later report is due").isFalse();
-        assertThat(core.reports().take(10)).isEmpty();
+        assertThat(core.reports.isEmpty()).as("a later report is due").isFalse();
+        assertThat(core.reports.take(10)).isEmpty();
         core.tick(LATER);
-        assertThat(core.reports().take(10))
+        assertThat(core.reports.take(10))
                 .singleElement()
                 .satisfies(report -> assertThat(report.appliedIndex()).isEqualTo(2));
-        assertThat(core.reports().isEmpty()).isTrue();
+        assertThat(core.reports.isEmpty()).isTrue();
     }
 
     @Test
     void onlyLostReportsAreResent() {
         send(new Directive.Create(1, 1, self));
-        assertThat(core.reports().take(10)).hasSize(1);
+        assertThat(core.reports.take(10)).hasSize(1);
 
-        core.reports().lost();
+        core.reports.lost();
 
-        assertThat(core.reports().isFullReportDue()).isFalse();
-        assertThat(core.reports().take(10))
+        assertThat(core.reports.isFullReportDue()).isFalse();
+        assertThat(core.reports.take(10))
                 .extracting(PartitionReport::partition)
                 .containsExactly(1);
     }
 
     @Test
     void aFullReportThatWasLostIsDueAgain() {
-        core.reports().takeAll();
+        core.reports.takeAll();
 
-        core.reports().lost();
+        core.reports.lost();
 
-        assertThat(core.reports().isFullReportDue()).isTrue();
+        assertThat(core.reports.isFullReportDue()).isTrue();
     }
 
     private void write(Now now) {
@@ -139,7 +139,7 @@ class DirectiveReportTest {
     void aDirectiveForAnotherDiskTriggersNoReport() {
         send(new Directive.Create(1, 1, new Member("w1", new UUID(1, 2))));
 
-        assertThat(core.reports().isEmpty()).isTrue();
+        assertThat(core.reports.isEmpty()).isTrue();
     }
 
     private void send(Directive order) {

@@ -28,7 +28,7 @@ class MemoryLimiterTest {
     }
 
     private static void look(ScenarioWorker worker, WorkerCore core) {
-        ReplicaTotals held = core.memory().limit(TABLE_BYTES);
+        ReplicaTotals held = core.memory.limit(TABLE_BYTES);
         assertThat(held.tableBytes()).isLessThanOrEqualTo(TABLE_BYTES);
         assertThat(held.logBytes()).isLessThanOrEqualTo(LOG_BYTES);
         if (held.unflushedBytes() > TABLE_BYTES / 4) {

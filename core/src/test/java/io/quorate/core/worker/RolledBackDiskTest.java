@@ -69,23 +69,23 @@ class RolledBackDiskTest {
     @Test
     void theFirstWriteAfterAnIdleIntervalIsReportedAtOnceAndLaterOnesWithTheNextHeartbeat() {
         core.registered(NOW);
-        core.reports().takeAll();
+        core.reports.takeAll();
 
         assertThat(order(new Directive.Create(0, 1, self))).containsOnlyOnce(new Effect.ReportNow());
-        core.reports().take(10);
+        core.reports.take(10);
         assertThat(order(new Directive.Create(1, 1, self))).doesNotContain(new Effect.ReportNow());
     }
 
     @Test
     void anAdvanceOfTheLogStaysPendingUntilAHeartbeatDeliversIt() {
         core.durable(5, NOW);
-        assertThat(core.reports().isEmpty()).isFalse();
+        assertThat(core.reports.isEmpty()).isFalse();
 
-        core.reports().take(10);
-        assertThat(core.reports().isEmpty()).isTrue();
+        core.reports.take(10);
+        assertThat(core.reports.isEmpty()).isTrue();
 
-        core.reports().lost();
-        assertThat(core.reports().isEmpty()).isFalse();
+        core.reports.lost();
+        assertThat(core.reports.isEmpty()).isFalse();
     }
 
     @Test
@@ -95,7 +95,7 @@ class RolledBackDiskTest {
 
         reply(new Replication.Mismatch(0, 1, second, 0));
         reply(new Replication.Appended(0, 1, third, 1, 0));
-        assertThat(core.reports().takeAll().getFirst().commitIndex()).isZero();
+        assertThat(core.reports.takeAll().getFirst().commitIndex()).isZero();
 
         assertThat(reply(new Replication.Mismatch(0, 1, second, 0)))
                 .anyMatch(effect -> effect instanceof Effect.SendRequest send
@@ -103,7 +103,7 @@ class RolledBackDiskTest {
                         && append.previous().equals(LogPosition.START)
                         && append.entries().size() == 1);
         reply(new Replication.Appended(0, 1, second, 1, 0));
-        assertThat(core.reports().takeAll().getFirst().commitIndex()).isEqualTo(1);
+        assertThat(core.reports.takeAll().getFirst().commitIndex()).isEqualTo(1);
     }
 
     private List<Effect> order(Directive order) {

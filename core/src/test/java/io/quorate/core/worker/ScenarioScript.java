@@ -83,7 +83,7 @@ public final class ScenarioScript {
             case "limit" -> {
                 String id = words.next();
                 long bytes = Long.parseLong(words.next());
-                cluster.worker(id).act(core -> core.memory().limit(bytes));
+                cluster.worker(id).act(core -> core.memory.limit(bytes));
             }
             case "stores" -> {
                 String id = words.next();
@@ -91,7 +91,7 @@ public final class ScenarioScript {
                 cluster.worker(id).act(core -> core.measured(0, bytes));
             }
             case "evict" ->
-                cluster.worker(words.next()).act(core -> core.memory().evict(Long.MAX_VALUE));
+                cluster.worker(words.next()).act(core -> core.memory.evict(Long.MAX_VALUE));
             case "clock" -> clock(words);
             case "checkpoint" -> cluster.worker(words.next()).act(core -> core.checkpoint(cluster.now()));
             case "repeat" -> repeat(words);

@@ -105,7 +105,7 @@ final class ScenarioWorker {
         return core == null
                 ? 0
                 : core.replicas().stream()
-                        .mapToInt(roles -> roles.replica().table().idempotencyRecords())
+                        .mapToInt(roles -> roles.replica.table.idempotencyRecords())
                         .sum();
     }
 
@@ -113,7 +113,7 @@ final class ScenarioWorker {
     String held(Bytes key) {
         Optional<Record> stored = disk.read(ScenarioCluster.PARTITION, Space.KEYS, key);
         Stream<ReplicaRoles> replicas = core == null ? Stream.empty() : core.replicas().stream();
-        return replicas.flatMap(roles -> switch (roles.replica().table().lookup(Space.KEYS, key, false)) {
+        return replicas.flatMap(roles -> switch (roles.replica.table.lookup(Space.KEYS, key, false)) {
                     case Lookup.Found found -> Stream.of(found.record());
                     case Lookup.Absent _ -> Stream.empty();
                     case Lookup.NotInMemory _ -> stored.stream();
@@ -300,7 +300,7 @@ final class ScenarioWorker {
     Optional<PartitionReport> report() {
         return core == null
                 ? Optional.empty()
-                : core.reports().takeAll().stream().findFirst();
+                : core.reports.takeAll().stream().findFirst();
     }
 
     private void execute(Effect effect) {

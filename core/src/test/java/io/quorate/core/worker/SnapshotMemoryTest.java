@@ -36,7 +36,7 @@ class SnapshotMemoryTest {
 
     private long abortedSnapshots() {
         AtomicLong count = new AtomicLong();
-        cluster.worker("w1").act(core -> count.set(core.memory().limit(1L << 30).abortedSnapshots()));
+        cluster.worker("w1").act(core -> count.set(core.memory.limit(1L << 30).abortedSnapshots()));
         return count.get();
     }
 

@@ -72,7 +72,7 @@ final class ConsumerGroup {
 
     private final StoredStream stream;
     private final Tree tree;
-    private final Bytes name;
+    final Bytes name;
     private final long number;
     private StreamId lastId = StreamId.MIN;
     private long entriesRead;
@@ -117,10 +117,6 @@ final class ConsumerGroup {
             throw CommandException.limit(
                     "ERR the name of a consumer or group is longer than " + MAX_NAME_BYTES + " bytes");
         }
-    }
-
-    Bytes name() {
-        return name;
     }
 
     /** The ID after which entries are new to the group. */
@@ -203,7 +199,7 @@ final class ConsumerGroup {
      * @param isActive whether it has received a pending entry
      */
     void touch(Bytes consumer, boolean isActive) {
-        long now = stream.keyspace().nowMillis();
+        long now = stream.keyspace.nowMillis();
         Optional<Consumer> before = consumer(consumer);
         if (before.isEmpty()) {
             stream.markChanged("xgroup-createconsumer");
@@ -225,7 +221,7 @@ final class ConsumerGroup {
         if (count == pendingCount(null)) {
             tree.removeRange(start(PENDING), start(END));
         } else {
-            long wanted = stream.keyspace().budget().cap(Usage.PENDING_CHANGES, count);
+            long wanted = stream.keyspace.budget().cap(Usage.PENDING_CHANGES, count);
             PageUnavailable.forEach(
                     items(consumer, StreamId.MIN, StreamId.MAX, wanted), item -> acknowledge(StreamId.of(item)));
         }
@@ -328,7 +324,7 @@ final class ConsumerGroup {
     }
 
     private boolean admitChange() {
-        Budget budget = stream.keyspace().budget();
+        Budget budget = stream.keyspace.budget();
         return budget.admit(Usage.PENDING_CHANGES, ++pendingChanges) && !budget.isExceeded();
     }
 

@@ -127,7 +127,7 @@ final class InfoCommands {
 
     private static Fields group(ConsumerGroup group) {
         return withProgress(
-                named(group.name()).with("consumers", group.consumerCount()).with("pending", group.pendingCount(null)),
+                named(group.name).with("consumers", group.consumerCount()).with("pending", group.pendingCount(null)),
                 group);
     }
 
@@ -140,7 +140,7 @@ final class InfoCommands {
     }
 
     private static Fields fullGroup(ConsumerGroup group, long limit) {
-        return withPending(withProgress(named(group.name()), group), group, null, limit)
+        return withPending(withProgress(named(group.name), group), group, null, limit)
                 .with("consumers", describe(group.consumers(), consumer -> fullConsumer(group, consumer, limit)));
     }
 

@@ -99,7 +99,7 @@ final class ReadCommands {
         List<Reply> replies = claims ? claim(reader, request.limit(), stream, group) : new ArrayList<>();
         boolean hasClaimed = !replies.isEmpty();
         List<StoredStream.Entry> entries = stream.after(group.lastId(), request.limit() - replies.size());
-        long now = stream.keyspace().nowMillis();
+        long now = stream.keyspace.nowMillis();
         group.advance(entries);
         if (reader.acknowledges()) {
             PageUnavailable.forEach(
@@ -112,7 +112,7 @@ final class ReadCommands {
 
     /** Takes the entries that have been idle for longest. As in Redis, deleted ones are skipped, and stay pending. */
     private static List<Reply> claim(ReadRequest.Reader reader, long limit, StoredStream stream, ConsumerGroup group) {
-        long now = stream.keyspace().nowMillis();
+        long now = stream.keyspace.nowMillis();
         List<ConsumerGroup.Pending> idle =
                 group.pending(null, stream.firstId(), StreamId.MAX, MAX_CLAIM_CANDIDATES).stream()
                         .filter(pending ->
@@ -138,7 +138,7 @@ final class ReadCommands {
     /** Returns the consumer's pending entries. One that was deleted has no fields. */
     private static Reply redeliver(ReadRequest request, Source source, ConsumerGroup group) {
         Bytes consumer = request.reader().orElseThrow().consumer();
-        long now = source.stream().keyspace().nowMillis();
+        long now = source.stream().keyspace.nowMillis();
         StreamId start = source.after().next().orElseThrow();
         List<Reply> replies = Elements.map(group.pending(consumer, start, StreamId.MAX, request.limit()), pending -> {
             Optional<StoredStream.Entry> entry = source.stream().find(pending.id());

@@ -62,7 +62,7 @@ final class StoredStream {
         }
     }
 
-    private final Keyspace keyspace;
+    final Keyspace keyspace;
     private final Bytes key;
     private final StoredCollection collection;
     private final Tree entries;
@@ -128,10 +128,6 @@ final class StoredStream {
 
     boolean isChanged() {
         return isChanged;
-    }
-
-    Keyspace keyspace() {
-        return keyspace;
     }
 
     Tree groupTree() {

@@ -112,7 +112,7 @@ class CollectionBatchesTest extends RedisScenario {
     void aDroppedCollectionAsksForACheckpoint() {
         List<Boolean> awaits = new ArrayList<>();
         Runnable look = () -> cluster.worker("w1")
-                .act(core -> awaits.add(core.memory().limit(Long.MAX_VALUE).awaitsDrop()));
+                .act(core -> awaits.add(core.memory.limit(Long.MAX_VALUE).awaitsDrop()));
 
         call(0, "RPUSH q " + ELEMENTS, "LPOP q 100");
         look.run();

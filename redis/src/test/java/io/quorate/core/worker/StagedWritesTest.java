@@ -165,7 +165,7 @@ class StagedWritesTest extends RedisScenario {
         sendUntilLogged(NEW_LIST, 1);
         run("settle");
         long unflushedBytes =
-                ask(this, "w1", core -> core.memory().limit(Long.MAX_VALUE).unflushedBytes());
+                ask(this, "w1", core -> core.memory.limit(Long.MAX_VALUE).unflushedBytes());
         String limit = "limit w1 " + unflushedBytes * 3 / 2;
         long paused = lastIndex("w1");
 
@@ -226,7 +226,7 @@ class StagedWritesTest extends RedisScenario {
         return ask(
                 this,
                 worker,
-                core -> core.replicas().iterator().next().replica().log().last().index());
+                core -> core.replicas().iterator().next().replica.log.last().index());
     }
 
     private static long ask(RedisScenario scenario, String worker, ToLongFunction<WorkerCore> question) {

@@ -27,7 +27,7 @@ class WriteThrottleTest extends RedisScenario {
         assertThat(millisToSet(LARGE)).isBetween(250, 270);
         assertThat(millisToSet("v".repeat(1_000))).isZero();
         cluster.worker("w1")
-                .act(core -> assertThat(core.memory().limit(1 << 30).throttledWrites())
+                .act(core -> assertThat(core.memory.limit(1 << 30).throttledWrites())
                         .isOne());
     }
 
@@ -35,8 +35,8 @@ class WriteThrottleTest extends RedisScenario {
     void unflushedWritesAreABacklog() {
         millisToSet(LARGE);
         cluster.worker("w1")
-                .act(core -> assertThat(core.memory()
-                                .limit(2 * core.memory().limit(1 << 30).unflushedBytes())
+                .act(core -> assertThat(core.memory
+                                .limit(2 * core.memory.limit(1 << 30).unflushedBytes())
                                 .backlogPercent())
                         .isBetween(39, 41));
 

@@ -92,7 +92,7 @@ public final class AggregateCommand {
             distanceSlots.put(name, documents.define(name));
         }
         Optional<Integer> scoreSlot = addsScores ? Optional.of(documents.define(SCORE)) : Optional.empty();
-        for (PlanParser.Load load : plan.loads()) {
+        for (PlanParser.Load load : plan.loads) {
             if (!documents.has(load.name())) {
                 documents.load(loader, load.identifier(), load.name(), false);
             }
@@ -100,7 +100,7 @@ public final class AggregateCommand {
         if (plan.loadsAll() && corpus.definition().isJson()) {
             documents.load(loader, ROOT, ROOT, false);
         }
-        Pipeline pipeline = new Pipeline(documents, plan.steps(), countsAll, budget);
+        Pipeline pipeline = new Pipeline(documents, plan.steps, countsAll, budget);
         matches.forEach(addsScores, match -> {
             Row row = documents.newRow();
             match.distances().forEach((name, value) -> row.put(Objects.requireNonNull(distanceSlots.get(name)), value));

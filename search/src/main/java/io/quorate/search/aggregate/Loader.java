@@ -24,7 +24,8 @@ final class Loader {
 
     private final Corpus corpus;
     private final boolean loadsAll;
-    private final boolean showsArrays;
+    /** Whether a reply shows all values of a path as a JSON array. The steps still use the first. */
+    final boolean showsArrays;
     private final Budget budget;
     private final Budget.Scratch scratch;
     private final List<Field> fields = new ArrayList<>();
@@ -36,11 +37,6 @@ final class Loader {
         this.showsArrays = dialect >= 3 && corpus.definition().isJson();
         this.budget = budget;
         this.scratch = budget.new Scratch();
-    }
-
-    /** Whether a reply shows all values of a path as a JSON array. The steps still use the first. */
-    boolean showsArrays() {
-        return showsArrays;
     }
 
     /** Whether a step may use a field that {@code LOAD} does not name. */

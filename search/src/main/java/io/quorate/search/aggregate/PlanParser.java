@@ -25,8 +25,8 @@ final class PlanParser {
     record Load(Bytes identifier, Bytes name) {}
 
     private final OptionReader options;
-    private final List<Load> loads = new ArrayList<>();
-    private final List<Step> steps = new ArrayList<>();
+    final List<Load> loads = new ArrayList<>();
+    final List<Step> steps = new ArrayList<>();
     private boolean loadsAll;
 
     /** The position of the step that sorts or limits since the last {@code GROUPBY}, or -1. */
@@ -36,16 +36,8 @@ final class PlanParser {
         this.options = options;
     }
 
-    List<Load> loads() {
-        return loads;
-    }
-
     boolean loadsAll() {
         return loadsAll;
-    }
-
-    List<Step> steps() {
-        return steps;
     }
 
     /** Parses the next option, and returns whether it is one of these. */

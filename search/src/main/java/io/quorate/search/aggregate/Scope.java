@@ -66,7 +66,7 @@ final class Scope {
     /** Defines a property that the loader fills, and returns its slot. */
     int load(Loader from, Bytes identifier, Bytes name, boolean isImplicit) throws CommandException {
         int slot = allocate();
-        int shownSlot = from.showsArrays() ? allocate() : slot;
+        int shownSlot = from.showsArrays ? allocate() : slot;
         properties.put(name, new Property(new Reply.Bulk(name), slot, shownSlot));
         from.add(identifier, isImplicit, slot, shownSlot);
         return slot;

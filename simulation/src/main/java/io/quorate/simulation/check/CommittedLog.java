@@ -38,16 +38,20 @@ public final class CommittedLog {
     private static final NavigableMap<Long, Optional<Record>> NO_VERSIONS = Collections.emptyNavigableMap();
 
     public final int partition;
-    private final List<Entry> entries = new ArrayList<>();
+    public final List<Entry> entries = new ArrayList<>();
+    public final List<StateKey> keys = new ArrayList<>();
+    /** The keys that re-executed writes may have changed. A call with two effects is not linearizable. */
+    public final Set<Bytes> reexecutedKeys = new TreeSet<>();
     private final Map<StateKey, NavigableMap<Long, Optional<Record>>> versions = new HashMap<>();
-    private final List<StateKey> keys = new ArrayList<>();
-    private final Set<StateKey> idempotencyRecords = new TreeSet<>();
+    /** The idempotency keys and sessions that remain after the whole log is applied. */
+    final Set<StateKey> idempotencyRecords = new TreeSet<>();
     private final Set<Bytes> executed = new HashSet<>();
     private final Set<Bytes> reexecuted = new HashSet<>();
-    private final Set<Bytes> reexecutedKeys = new TreeSet<>();
     private final TreeMap<Long, KeyRanges> cleared = new TreeMap<>();
-    private final Set<StateKey> redisRecords = new TreeSet<>();
-    private final Set<StateKey> pages = new TreeSet<>();
+    /** The remaining retry records and the notification setting, which count toward no limit. */
+    final Set<StateKey> redisRecords = new TreeSet<>();
+    /** The pages of collections that remain after the whole log is applied. */
+    final Set<StateKey> pages = new TreeSet<>();
 
     public CommittedLog(int partition) {
         this.partition = partition;
@@ -149,11 +153,6 @@ public final class CommittedLog {
         return reexecuted.contains(writeId);
     }
 
-    /** Returns the keys that re-executed writes may have changed. A call with two effects is not linearizable. */
-    public Set<Bytes> reexecutedKeys() {
-        return reexecutedKeys;
-    }
-
     /** Checks that the session has not expired and executes each sequence number only once. */
     private void checkSessionWrite(long index, StateKey session, Record renewed) {
         Optional<Record> before = state(session, index - 1).filter(record -> !record.expiredAt(logTime(index)));
@@ -224,14 +223,6 @@ public final class CommittedLog {
                 .isPresent();
     }
 
-    public List<Entry> entries() {
-        return entries;
-    }
-
-    public List<StateKey> keys() {
-        return keys;
-    }
-
     /** Whether keys with this prefix were cleared at an index in {@code (after, upTo]}. */
     public boolean wasCleared(Bytes prefix, long after, long upTo) {
         return cleared.subMap(after, false, Math.max(after, upTo), true).values().stream()
@@ -241,21 +232,6 @@ public final class CommittedLog {
     /** Whether the write with this ID was ever executed; see {@link WriteIds}. */
     public boolean wasExecuted(Bytes writeId) {
         return executed.contains(writeId);
-    }
-
-    /** Returns the idempotency keys and sessions that remain after the whole log is applied. */
-    Set<StateKey> idempotencyRecords() {
-        return idempotencyRecords;
-    }
-
-    /** Returns the remaining retry records and the notification setting, which count toward no limit. */
-    Set<StateKey> redisRecords() {
-        return redisRecords;
-    }
-
-    /** Returns the pages of collections that remain after the whole log is applied. */
-    Set<StateKey> pages() {
-        return pages;
     }
 
     /** Returns the progress of the large write at the applied index. */

@@ -29,7 +29,7 @@ public final class DirectiveCheck {
     }
 
     public void metadataCommitted(int partition) {
-        cluster.controllers().committedState().partition(partition).ifPresent(state -> {
+        cluster.controllers.committedState().partition(partition).ifPresent(state -> {
             highestTerms.merge(partition, state.term(), Math::max);
             state.elected()
                     .ifPresent(elected ->

@@ -40,10 +40,10 @@ public final class DurabilityCheck {
 
     public void check(int partition) {
         LogPosition position = last.get(partition);
-        if (position == null || cluster.controllers().isStale()) {
+        if (position == null || cluster.controllers.isStale()) {
             return;
         }
-        cluster.controllers().committedState().partition(partition).ifPresent(state -> {
+        cluster.controllers.committedState().partition(partition).ifPresent(state -> {
             boolean survives = state.retained().stream()
                     .map(RetainedConfiguration::configuration)
                     .anyMatch(each -> survivesEveryElection(each, partition, position));

@@ -63,9 +63,9 @@ public final class GrowthCheck {
                 "the cluster has not grown",
                 () -> replicas == NODES
                         && writeQuorum == ClusterSettings.DEFAULT_WRITE_QUORUM
-                        && cluster.controllers().all().size() == NODES
-                        && cluster.controllers().all().stream().allMatch(SimulatedController::isUp)
-                        && cluster.workers().stream().allMatch(this::isRegisteredIfUp)
+                        && cluster.controllers.all().size() == NODES
+                        && cluster.controllers.all().stream().allMatch(SimulatedController::isUp)
+                        && cluster.workers.stream().allMatch(this::isRegisteredIfUp)
                         && state().growth().orElseThrow().size()
                                 == state().workers().size()
                         && active().filter(this::isHealthy).isPresent());
@@ -90,7 +90,7 @@ public final class GrowthCheck {
                             .formatted(
                                     otherwise,
                                     state().settings(),
-                                    cluster.controllers().releases().keySet(),
+                                    cluster.controllers.releases().keySet(),
                                     state().workers().keySet(),
                                     state().drained(),
                                     state().growth()));
@@ -98,10 +98,10 @@ public final class GrowthCheck {
     }
 
     private Optional<ControllerCore> active() {
-        return cluster.controllers().active().flatMap(SimulatedController::core).filter(ControllerCore::active);
+        return cluster.controllers.active().flatMap(SimulatedController::core).filter(ControllerCore::active);
     }
 
     private ClusterState state() {
-        return cluster.controllers().committedState();
+        return cluster.controllers.committedState();
     }
 }

@@ -47,13 +47,13 @@ final class PageCheck {
             return;
         }
         Map<StateKey, Record> pages = new HashMap<>();
-        log.pages().forEach(page -> pages.put(page, log.state(page, log.last()).orElseThrow()));
+        log.pages.forEach(page -> pages.put(page, log.state(page, log.last()).orElseThrow()));
         versions.put(log.last(), pages);
         // Keys and pages match again after the last part of a large write.
         if (!log.staged(log.last()).isPartlyApplied()) {
             checkOwners(
                     "after entry " + log.last(),
-                    log.keys().stream().map(StateKey::key).toList(),
+                    log.keys.stream().map(StateKey::key).toList(),
                     key -> log.state(Space.KEYS, key, log.last()),
                     pages);
         }
@@ -134,7 +134,7 @@ final class PageCheck {
     }
 
     void checkNoGarbage() {
-        log.pages().stream()
+        log.pages.stream()
                 .filter(page -> PageKeys.isGarbage(page.key()))
                 .findFirst()
                 .ifPresent(record -> {

@@ -49,7 +49,7 @@ public final class PromiseCheck {
 
     private boolean isInUse(Grant grant, int partition) {
         return cluster.time.nanos() - grant.nanos() < WorkerSettings.STANDARD.leaseNanos()
-                && cluster.workers().stream()
+                && cluster.workers.stream()
                         .filter(worker -> worker.id.equals(grant.leader()))
                         .anyMatch(leader -> leader.inspect(partition)
                                 .filter(replica -> replica.term() == grant.term()

@@ -27,7 +27,7 @@ public final class RedundancyCheck {
     }
 
     public void check(int partition) {
-        ClusterState metadata = cluster.controllers().committedState();
+        ClusterState metadata = cluster.controllers.committedState();
         PartitionState now = metadata.partition(partition).orElseThrow();
         checkProcesses(now.configuration());
         Seen before = seen.get(partition);

@@ -62,7 +62,7 @@ public final class ReplicaChecks {
 
     public ReplicaChecks(SimulatedCluster cluster) {
         this.cluster = cluster;
-        for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
+        for (int partition = 0; partition < cluster.topology.partitions(); partition++) {
             committed.add(new CommittedLog(partition));
             pages.add(new PageCheck(committed.getLast()));
             written.add(new WrittenEntries());
@@ -166,7 +166,7 @@ public final class ReplicaChecks {
     /** Checks that no earlier leader still holds a lease, with which it could serve stale reads. */
     private void checkNoOlderLease(SimulatedWorker worker, ReplicaInspector established) {
         int partition = established.partition();
-        for (SimulatedWorker other : cluster.workers()) {
+        for (SimulatedWorker other : cluster.workers) {
             other.inspect(partition)
                     .filter(replica -> replica.term() < established.term())
                     .filter(replica -> replica.wouldReadAt(other.now().monotonicNanos()))
@@ -230,29 +230,29 @@ public final class ReplicaChecks {
         boolean first = entry.index() > log.last();
         log.applied(entry, worker.id);
         if (first && entry.changes().stream().anyMatch(change -> change instanceof Change.Expire)) {
-            cluster.coverage().record(Coverage.RareEvent.KEY_EXPIRED);
+            cluster.coverage.record(Coverage.RareEvent.KEY_EXPIRED);
         }
         if (first) {
             pages.get(partition).committed(entry);
             if (entry.changes().stream()
                     .anyMatch(change -> change instanceof Change.DeletePage(Bytes key) && PageKeys.isGarbage(key))) {
-                cluster.coverage().record(Coverage.RareEvent.GARBAGE_RECLAIMED);
+                cluster.coverage.record(Coverage.RareEvent.GARBAGE_RECLAIMED);
             }
             listeners.forEach(listener -> listener.accept(entry, partition));
             if (entry.changes().stream()
                     .anyMatch(change ->
                             change instanceof Change.DeletePage(Bytes key) && PageKeys.isId(Space.PAGES, key))) {
-                cluster.coverage().record(Coverage.RareEvent.PAGES_DROPPED);
+                cluster.coverage.record(Coverage.RareEvent.PAGES_DROPPED);
             }
         }
     }
 
     private void checkState(SimulatedWorker worker, ReplicaInspector replica) {
         CommittedLog log = committed(replica.partition());
-        log.keys().forEach(stateKey -> checkState(worker, replica, stateKey));
+        log.keys.forEach(stateKey -> checkState(worker, replica, stateKey));
         pages.get(replica.partition()).checkStore(worker);
         if (replica.applied().index() == log.last()
-                && replica.idempotencyRecords() != log.idempotencyRecords().size()) {
+                && replica.idempotencyRecords() != log.idempotencyRecords.size()) {
             throw new Violation(
                     Invariant.STATE_FOLLOWS_FROM_LOG,
                     "%s: partition %d counts %d idempotency keys at %s, but the log leaves %d"
@@ -261,11 +261,11 @@ public final class ReplicaChecks {
                                     replica.partition(),
                                     replica.idempotencyRecords(),
                                     replica.applied(),
-                                    log.idempotencyRecords().size()));
+                                    log.idempotencyRecords.size()));
         }
         if (replica.applied().index() % IDEMPOTENCY_CHECK_INTERVAL == 0) {
-            log.idempotencyRecords().forEach(stateKey -> checkState(worker, replica, stateKey));
-            log.redisRecords().forEach(stateKey -> checkState(worker, replica, stateKey));
+            log.idempotencyRecords.forEach(stateKey -> checkState(worker, replica, stateKey));
+            log.redisRecords.forEach(stateKey -> checkState(worker, replica, stateKey));
         }
     }
 

@@ -78,7 +78,7 @@ public final class RestoredState {
                 pages.keySet().removeIf(page -> page.key().startsWith(prefix));
             }
         }
-        Stream<Bytes> keys = Stream.concat(log.keys().stream().map(StateKey::key), resolvedKeys.keySet().stream());
+        Stream<Bytes> keys = Stream.concat(log.keys.stream().map(StateKey::key), resolvedKeys.keySet().stream());
         pageCheck.checkOwners(
                 "restored to entry " + index, keys.distinct().sorted().toList(), this::stored, pages);
     }

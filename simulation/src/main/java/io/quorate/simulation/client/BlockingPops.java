@@ -88,7 +88,7 @@ final class BlockingPops {
     private List<String> anyCommand() {
         String timeout = cluster.time.any(TIMEOUTS_SECONDS);
         String queue = CollectionWorkload.QUEUE;
-        return switch (cluster.time.random().nextInt(5)) {
+        return switch (cluster.time.random.nextInt(5)) {
             case 0 -> List.of("BZPOPMIN", CollectionWorkload.PRIORITY_QUEUE, timeout);
             case 1 -> List.of("BLMOVE", queue, CollectionWorkload.TAKEN, "RIGHT", "LEFT", timeout);
             case 2 -> List.of("BRPOP", queue, CollectionWorkload.TAKEN, timeout);
@@ -130,7 +130,7 @@ final class BlockingPops {
                                         .formatted(waiter.command(), element.get()));
             }
             if (done.waitedNanos() > 0) {
-                cluster.coverage().record(Coverage.RareEvent.BLOCKED_POP_SERVED);
+                cluster.coverage.record(Coverage.RareEvent.BLOCKED_POP_SERVED);
             }
             pausing++;
             cluster.time.within(1, MAX_PAUSE_MICROS, () -> {

@@ -49,6 +49,8 @@ public final class Clients {
     private static final double BURSTS = 0.01;
     private static final int MAX_BURST = 8;
 
+    public final TransactionCalls transactions;
+    public final RestorePoints restorePoints;
     private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final Partitioning partitioning;
@@ -60,10 +62,8 @@ public final class Clients {
     private final WatchCalls watches;
     private final SessionCalls sessions;
 
-    private final TransactionCalls transactions;
     private final RedisConnections redis;
     private final List<FeatureClient> features;
-    private final RestorePoints restorePoints;
     private final CallRecorder recorder;
     private final Map<Long, PendingCall> inFlight = new TreeMap<>();
     private final Map<Bytes, Revision> acknowledged = new HashMap<>();
@@ -75,8 +75,8 @@ public final class Clients {
     public Clients(SimulatedCluster cluster, ReplicaChecks invariants, DurabilityCheck durability) {
         this.cluster = cluster;
         this.invariants = invariants;
-        this.partitioning = cluster.topology().partitioning();
-        this.workload = new Workload(cluster.time.random());
+        this.partitioning = cluster.topology.partitioning();
+        this.workload = new Workload(cluster.time.random);
         this.responses = new ResponseChecks(cluster, invariants, durability);
         this.retries = new Retries(cluster, invariants);
         this.reads = new ReadCalls(cluster);
@@ -101,14 +101,6 @@ public final class Clients {
                 new PipelineWorkload(cluster, redis));
         this.restorePoints = new RestorePoints(cluster, invariants, transactions, redis::checkRestored);
         this.recorder = new CallRecorder(partitioning);
-    }
-
-    public TransactionCalls transactions() {
-        return transactions;
-    }
-
-    public RestorePoints restorePoints() {
-        return restorePoints;
     }
 
     public int applied() {
@@ -148,7 +140,7 @@ public final class Clients {
         sessions.ensureSession(worker, key, partition, cluster.requests.nextId(), TIMEOUT_NANOS);
         int calls = 1;
         if (time.chance(BURSTS)) {
-            calls = time.random().nextInt(2, MAX_BURST + 1);
+            calls = time.random.nextInt(2, MAX_BURST + 1);
             worker.batchNextInputs();
         }
         for (int i = 0; i < calls; i++) {
@@ -158,9 +150,9 @@ public final class Clients {
 
     private Optional<FeatureClient> chooseClient(SimulatedWorker worker) {
         double requested = features.stream().mapToDouble(client -> client.share).sum();
-        double meanPauseSeconds = cluster.profile().maxCallPauseMicros() / 2e6;
+        double meanPauseSeconds = cluster.profile.maxCallPauseMicros() / 2e6;
         double allowed = Math.min(MAX_FEATURE_SHARE, MAX_FEATURE_RATE * meanPauseSeconds);
-        double drawn = cluster.time.random().nextDouble() * Math.max(1, requested / allowed);
+        double drawn = cluster.time.random.nextDouble() * Math.max(1, requested / allowed);
         // A worker serves Redis clients only after its first heartbeat response.
         if (!worker.isConfirmed()) {
             return Optional.empty();
@@ -177,7 +169,7 @@ public final class Clients {
     private void operate(SimulatedWorker worker, Bytes key, int partition, boolean faultFree) {
         Timeline time = cluster.time;
         long requestId = cluster.requests.nextId();
-        double kind = time.random().nextDouble();
+        double kind = time.random.nextDouble();
         Optional<WriteRequest> write = kind < READS
                 ? Optional.empty()
                 : Optional.of(workload.write(
@@ -283,7 +275,7 @@ public final class Clients {
         if (outcome instanceof Outcome.Applied done) {
             applied++;
             if (cluster.has(Feature.CRC16)) {
-                cluster.coverage().used(Feature.CRC16);
+                cluster.coverage.used(Feature.CRC16);
             }
             unappliedProbes.remove(call.requestId());
             scans.acknowledged(call.partition(), done.revision().index());
@@ -333,8 +325,8 @@ public final class Clients {
         responses.checkRejected();
         redis.check();
         features.forEach(FeatureClient::check);
-        for (int partition = 0; partition < cluster.topology().partitions(); partition++) {
-            invariants.committed(partition).reexecutedKeys().forEach(recorder::exclude);
+        for (int partition = 0; partition < cluster.topology.partitions(); partition++) {
+            invariants.committed(partition).reexecutedKeys.forEach(recorder::exclude);
         }
         recorder.check();
     }

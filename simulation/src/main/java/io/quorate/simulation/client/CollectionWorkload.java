@@ -64,7 +64,7 @@ final class CollectionWorkload extends FeatureClient {
 
     CollectionWorkload(SimulatedCluster cluster, RedisConnections redis) {
         super(cluster, SHARE, Feature.COLLECTIONS);
-        this.random = time.random();
+        this.random = time.random;
         this.redis = redis;
         this.blocking = new BlockingPops(cluster);
     }

@@ -91,7 +91,7 @@ final class PipelineWorkload extends FeatureClient {
         for (int left = time.chance(WIDE) ? ABSENT_KEYS : 0; left > 0; left--) {
             calls.add(call(Form.READ, redis.nextToken(), "GET", RedisLog.HASH_TAG + "absent-" + left));
         }
-        for (int i = time.random().nextInt(MAX_CALLS); i >= 0; i--) {
+        for (int i = time.random.nextInt(MAX_CALLS); i >= 0; i--) {
             calls.add(anyCall(log, redis.nextToken()));
         }
         connection.send(log, calls, faultFree);
@@ -101,8 +101,8 @@ final class PipelineWorkload extends FeatureClient {
         String tag = log.database.isSharded() ? RedisLog.HASH_TAG : "";
         String key = tag + time.any(NAMES);
         String count = tag + "count";
-        String ttl = Integer.toString(1 + time.random().nextInt(MAX_TTL_MILLIS));
-        return switch (time.random().nextInt(12)) {
+        String ttl = Integer.toString(1 + time.random.nextInt(MAX_TTL_MILLIS));
+        return switch (time.random.nextInt(12)) {
             case 0 -> call(Form.READ, token, "GET", key);
             // The other databases have keys that the model lacks.
             case 1 ->
@@ -120,7 +120,7 @@ final class PipelineWorkload extends FeatureClient {
                         List.of(
                                 List.of("SET", count, "0", "NX", "PX", ttl),
                                 List.of("INCR", count),
-                                List.of("SET", count + time.random().nextInt(2), token, "GET")));
+                                List.of("SET", count + time.random.nextInt(2), token, "GET")));
             case 10 -> watching(log, tag + "value", token);
             default -> publish(token);
         };
@@ -160,7 +160,7 @@ final class PipelineWorkload extends FeatureClient {
     /** Changes the setting for keyspace notifications. */
     private void configure(RedisLog log, SimulatedWorker worker) {
         var events =
-                new KeyspaceEvents(time.any(List.of("xE", "")), time.random().nextInt(1, MAX_TTL_MILLIS));
+                new KeyspaceEvents(time.any(List.of("xE", "")), time.random.nextInt(1, MAX_TTL_MILLIS));
         redis.sendUnchecked(log, worker, events.toAtomicCommand(), true, _ -> {
             if (log.log
                     .state(Space.SYSTEM, SystemKeys.NOTIFICATIONS, log.log.last())

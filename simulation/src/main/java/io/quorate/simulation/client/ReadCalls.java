@@ -48,7 +48,7 @@ public final class ReadCalls {
             return ReadRequest.local(key).atLeast(known);
         }
         if (sample < 0.14) {
-            long staleness = 1L + cluster.time.random().nextLong(MAX_STALENESS_MILLIS);
+            long staleness = 1L + cluster.time.random.nextLong(MAX_STALENESS_MILLIS);
             ReadRequest bounded = ReadRequest.bounded(key, staleness);
             return sample < 0.07 ? bounded.atLeast(known) : bounded;
         }
@@ -85,9 +85,9 @@ public final class ReadCalls {
             throw new Violation(Invariant.READ_SEES_ITS_MINIMUM, "%s was served by %s".formatted(call, served));
         }
         if (served.consistency() == Consistency.BOUNDED) {
-            cluster.coverage().record(Coverage.RareEvent.BOUNDED_READ_BY_FOLLOWER);
+            cluster.coverage.record(Coverage.RareEvent.BOUNDED_READ_BY_FOLLOWER);
             if (cluster.has(Feature.REGIONS)) {
-                cluster.coverage().used(Feature.REGIONS);
+                cluster.coverage.used(Feature.REGIONS);
             }
             long allowed = (long) (call.read().maxStalenessMillis() * Now.NANOS_PER_MILLI * SLOW_CLOCK_FACTOR);
             Revision required = acknowledgedBy(call.partition(), call.sentNanos() - allowed - 1);

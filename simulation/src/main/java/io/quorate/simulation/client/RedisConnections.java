@@ -71,7 +71,7 @@ final class RedisConnections {
         this.cluster = cluster;
         this.durability = durability;
         this.subscriber = new RedisSubscriber(cluster, invariants);
-        Partitioning partitioning = cluster.topology().partitioning();
+        Partitioning partitioning = cluster.topology.partitioning();
         for (int partition = 0; partition < partitioning.partitions(); partition++) {
             logs.add(new RedisLog(cluster, Database.SHARDED, invariants.committed(partition)));
         }
@@ -90,7 +90,7 @@ final class RedisConnections {
     private void committed(Entry entry, int partition) {
         logs.stream().filter(each -> each.log.partition == partition).forEach(each -> each.committed(entry));
         // A surviving controller may have lost the level.
-        level = Math.max(level, cluster.controllers().committedState().level());
+        level = Math.max(level, cluster.controllers.committedState().level());
         for (Change change : entry.changes()) {
             if (level < FeatureLevel.V0_7
                     && change instanceof Change.Put(Bytes key, var _)
@@ -199,7 +199,7 @@ final class RedisConnections {
                 default -> {
                     request.log().requireFaults(request.faultFree(), request.calls(), response);
                     if (response instanceof ClientReply.Executed) {
-                        cluster.coverage().record(Coverage.RareEvent.REDIS_TIMED_OUT);
+                        cluster.coverage.record(Coverage.RareEvent.REDIS_TIMED_OUT);
                     }
                 }
             }
@@ -212,7 +212,7 @@ final class RedisConnections {
                         request, request.calls().get(i), done.replies().get(i), previous);
             }
             if (done.isRetry()) {
-                cluster.coverage().record(Coverage.RareEvent.REDIS_RETRIED);
+                cluster.coverage.record(Coverage.RareEvent.REDIS_RETRIED);
             }
             if (done.publishedIndex() > 0) {
                 lastPublished =
@@ -221,7 +221,7 @@ final class RedisConnections {
             List<RedisCall> rest = request.calls()
                     .subList(done.replies().size(), request.calls().size());
             if (!rest.isEmpty()) {
-                cluster.coverage().record(Coverage.RareEvent.REDIS_PIPELINE_SPLIT);
+                cluster.coverage.record(Coverage.RareEvent.REDIS_PIPELINE_SPLIT);
                 isIdle = false;
                 cluster.time.after(1, () -> send(request.log(), rest, request.faultFree()));
             }
@@ -270,7 +270,7 @@ final class RedisConnections {
                 }
                 lastMessage = Optional.of(call.token());
             }
-            cluster.coverage().used(feature);
+            cluster.coverage.used(feature);
             durability.acknowledged(
                     log.log.partition, log.log.entry(step.index()).position());
             return step;

@@ -120,7 +120,7 @@ final class RedisLog {
     }
 
     List<String> elements(String key) {
-        RedisModel.Stored stored = now().keys().get(key);
+        RedisModel.Stored stored = now().keys.get(key);
         return stored == null ? List.of() : stored.elements();
     }
 
@@ -183,7 +183,7 @@ final class RedisLog {
                 .filter(each -> each.index() <= index)
                 .findFirst()
                 .orElseThrow();
-        Map<String, RedisModel.Stored> expected = model(step, index).keys();
+        Map<String, RedisModel.Stored> expected = model(step, index).keys;
         storedKeys.forEach((name, key) -> {
             Optional<Record> actual = state.apply(key).filter(record -> !record.expiredAt(log.logTime(index)));
             RedisModel.Stored modelled = expected.get(name);
@@ -302,8 +302,8 @@ final class RedisLog {
     }
 
     private Step add(RedisModel model, List<String> reply) {
-        model.keys().keySet().forEach(name -> storedKeys.computeIfAbsent(name, this::stored));
-        steps.add(new Step(steps.size(), log.last(), model.keys(), reply));
+        model.keys.keySet().forEach(name -> storedKeys.computeIfAbsent(name, this::stored));
+        steps.add(new Step(steps.size(), log.last(), model.keys, reply));
         return steps.getLast();
     }
 

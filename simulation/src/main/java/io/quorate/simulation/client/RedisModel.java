@@ -54,7 +54,7 @@ public final class RedisModel {
         }
     }
 
-    private final Map<String, Stored> keys;
+    public final Map<String, Stored> keys;
     private final long nowMillis;
 
     public RedisModel(Map<String, Stored> before, long logTimeMillis) {
@@ -62,10 +62,6 @@ public final class RedisModel {
         this.nowMillis = logTimeMillis;
         keys.values().removeIf(stored -> stored.expiresMillis() <= logTimeMillis);
         keys.replaceAll((_, stored) -> stored.withoutFieldsDueBy(logTimeMillis));
-    }
-
-    public Map<String, Stored> keys() {
-        return keys;
     }
 
     public List<String> run(List<String> command) {

@@ -61,7 +61,7 @@ final class RedisSubscriber {
     RedisSubscriber(SimulatedCluster cluster, ReplicaChecks invariants) {
         this.cluster = cluster;
         this.invariants = invariants;
-        this.passed = new int[cluster.topology().partitions()];
+        this.passed = new int[cluster.topology.partitions()];
         this.messages = Stream.<List<MessageFeed.Delivery>>generate(ArrayList::new)
                 .limit(passed.length)
                 .toList();
@@ -146,7 +146,7 @@ final class RedisSubscriber {
     }
 
     private void deliver(MessageFeed.Delivery delivery) {
-        cluster.coverage().record(Coverage.RareEvent.MESSAGE_DELIVERED);
+        cluster.coverage.record(Coverage.RareEvent.MESSAGE_DELIVERED);
         int partition = delivery.partition();
         List<MessageFeed.Delivery> committed = messages.get(partition);
         if (committed.lastIndexOf(delivery) < 0) {

@@ -44,16 +44,16 @@ public final class ResponseChecks {
             case Outcome.ConditionFailed failed -> conditionFailed(call, failed);
             case Outcome.NotApplied rejection -> notApplied(call, rejection);
             case Outcome.Unknown unknown
-            when unknown.forgotten() -> cluster.coverage().record(Coverage.RareEvent.OUTCOME_DISCARDED);
+            when unknown.forgotten() -> cluster.coverage.record(Coverage.RareEvent.OUTCOME_DISCARDED);
             case Outcome.Unknown _ -> {
-                cluster.coverage().record(Coverage.RareEvent.OUTCOME_UNKNOWN);
+                cluster.coverage.record(Coverage.RareEvent.OUTCOME_UNKNOWN);
                 Violation.requireFaults(call.faultFree(), call, outcome);
             }
         }
     }
 
     private void notApplied(PendingCall call, Outcome.NotApplied rejection) {
-        cluster.coverage()
+        cluster.coverage
                 .record(
                         switch (rejection.problem()) {
                             case DISK_FULL -> Coverage.RareEvent.REJECTED_DISK_FULL;
@@ -66,7 +66,7 @@ public final class ResponseChecks {
         }
 
         if (!cluster.isBackpressure(rejection, call.sentNanos())
-                && !cluster.longLockWaits().explain(call.requestId(), rejection.problem())
+                && !cluster.longLockWaits.explain(call.requestId(), rejection.problem())
                 && rejection.problem() != Problem.IDEMPOTENCY_FULL
                 && rejection.problem() != Problem.SESSION_ENDED) {
             Violation.requireFaults(call.faultFree(), call, rejection);
@@ -91,7 +91,7 @@ public final class ResponseChecks {
                                 .formatted(call, applied, before, entry));
             }
             if (command instanceof Command.Clear) {
-                cluster.coverage().record(Coverage.RareEvent.PARTITION_CLEARED);
+                cluster.coverage.record(Coverage.RareEvent.PARTITION_CLEARED);
             } else if (before.isPresent() != items.get(i).existed()
                     || !returnsPreviousValue(command, items.get(i), shown)
                     || !ExpectedEffects.holds(command, shown)) {
@@ -103,19 +103,19 @@ public final class ResponseChecks {
         durability.acknowledged(call.partition(), LogPosition.of(applied.revision()));
         if (call.write().filter(write -> write.acks() == WriteRequest.ALL).isPresent()
                 && applied.acks() < applied.replicas()) {
-            cluster.coverage().record(Coverage.RareEvent.TOO_FEW_ACKS);
+            cluster.coverage.record(Coverage.RareEvent.TOO_FEW_ACKS);
             if (!isReplaced(call.partition(), applied.revision().term())) {
                 Violation.requireFaults(call.faultFree(), call, applied);
             }
         }
         if (applied.explanation().isPresent()) {
-            cluster.coverage().record(Coverage.RareEvent.WRITE_EXPLAINED);
+            cluster.coverage.record(Coverage.RareEvent.WRITE_EXPLAINED);
         }
     }
 
     /** During a leadership transfer, the old leader responds with the acknowledgements it has, even without faults. */
     private boolean isReplaced(int partition, long term) {
-        return cluster.workers().stream()
+        return cluster.workers.stream()
                 .flatMap(worker -> worker.inspect(partition).stream())
                 .anyMatch(replica -> replica.term() > term);
     }
@@ -130,7 +130,7 @@ public final class ResponseChecks {
     }
 
     private void conditionFailed(PendingCall call, Outcome.ConditionFailed failed) {
-        cluster.coverage().record(Coverage.RareEvent.CONDITION_FAILED);
+        cluster.coverage.record(Coverage.RareEvent.CONDITION_FAILED);
         CommittedLog log = invariants.committed(call.partition());
         Revision current = failed.current();
         Command command = call.commands().get(failed.item());
@@ -170,7 +170,7 @@ public final class ResponseChecks {
             case ReadOutcome.Found found -> read(call, Optional.of(found.record()), found.served());
             case ReadOutcome.Missing missing -> read(call, Optional.empty(), missing.served());
             case ReadOutcome.NotServed rejection -> {
-                if (!call.local() && !cluster.longLockWaits().explain(call.requestId(), rejection.problem())) {
+                if (!call.local() && !cluster.longLockWaits.explain(call.requestId(), rejection.problem())) {
                     Violation.requireFaults(call.faultFree(), call, rejection);
                 }
             }

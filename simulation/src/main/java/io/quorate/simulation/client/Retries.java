@@ -54,7 +54,7 @@ final class Retries {
             return false;
         }
         if (call.attempt() > 1) {
-            cluster.coverage().record(Coverage.RareEvent.RETRY_DEDUPLICATED);
+            cluster.coverage.record(Coverage.RareEvent.RETRY_DEDUPLICATED);
         }
         boolean repeats = cluster.time.chance(DUPLICATE_PROBABILITY);
         if (repeats) {
@@ -90,9 +90,9 @@ final class Retries {
                     "%s returned %s at first, but %s when retried".formatted(call, first, outcome));
         }
         if (outcome instanceof Outcome.Applied done) {
-            cluster.coverage().record(Coverage.RareEvent.RETRY_DEDUPLICATED);
+            cluster.coverage.record(Coverage.RareEvent.RETRY_DEDUPLICATED);
             if (done.revision().term() < invariants.establishedTerm(call.partition())) {
-                cluster.coverage().record(Coverage.RareEvent.RETRY_DEDUPLICATED_AFTER_FAILOVER);
+                cluster.coverage.record(Coverage.RareEvent.RETRY_DEDUPLICATED_AFTER_FAILOVER);
             }
         }
     }

@@ -67,8 +67,8 @@ final class ScanCalls {
     }
 
     void send(SimulatedWorker worker, boolean faultFree, long timeoutNanos) {
-        RandomGenerator random = cluster.time.random();
-        int partition = random.nextInt(cluster.topology().partitions());
+        RandomGenerator random = cluster.time.random;
+        int partition = random.nextInt(cluster.topology.partitions());
         ScanRequest request = new ScanRequest(
                 partition,
                 PREFIXES.get(random.nextInt(PREFIXES.size())),
@@ -101,7 +101,7 @@ final class ScanCalls {
             case ClientReply.Counted counted -> check(scan, counted);
             case ClientReply.Scanned(ScanOutcome.Page page) -> check(scan, page);
             case ClientReply.Scanned(ScanOutcome.NotServed failure) -> {
-                boolean waitedForLocks = cluster.longLockWaits().explain(requestId, failure.problem());
+                boolean waitedForLocks = cluster.longLockWaits.explain(requestId, failure.problem());
                 Violation.requireFaults(scan.faultFree() && !waitedForLocks, scan, failure);
             }
             default -> throw new IllegalStateException(scan + " returned " + response);
@@ -116,7 +116,7 @@ final class ScanCalls {
         // The feature level, which decides how sizes count, may rise during the request.
         KeyTally stored = new KeyTally(List.of(), false);
         KeyTally expected = new KeyTally(List.of(), true);
-        for (StateKey at : log.keys()) {
+        for (StateKey at : log.keys) {
             if (at.space() == Space.KEYS) {
                 log.state(at, counted.applied().index())
                         .map(RecordCodecV1::encode)
@@ -134,7 +134,7 @@ final class ScanCalls {
     }
 
     private void check(Scan scan, ScanOutcome.Page page) {
-        cluster.coverage().record(Coverage.RareEvent.PAGE_SCANNED);
+        cluster.coverage.record(Coverage.RareEvent.PAGE_SCANNED);
         ReadOutcome.Served served = page.served();
         List<KeyedRecord> expected = expected(scan.request(), served.applied().index()).stream()
                 .filter(each -> scan.pattern().isEmpty() || new Glob(scan.pattern()).matches(each.key()))
@@ -190,7 +190,7 @@ final class ScanCalls {
     private List<KeyedRecord> expected(ScanRequest request, long index) {
         CommittedLog log = invariants.committed(request.partition());
         List<KeyedRecord> expected = new ArrayList<>();
-        for (StateKey stateKey : log.keys()) {
+        for (StateKey stateKey : log.keys) {
             Bytes key = stateKey.key();
             Optional<Record> visible = log.visible(key, index);
             if (visible.isPresent()

@@ -55,7 +55,7 @@ final class SearchClients extends DatabaseClient {
         super(cluster, invariants, SHARE, Feature.SEARCH);
         this.databases = Database.ALL.stream()
                 .filter(database -> database.compareTo(neighbor) > 0)
-                .filter(database -> database.partition(cluster.topology().partitioning()) == partition)
+                .filter(database -> database.partition(cluster.topology.partitioning()) == partition)
                 .limit(2)
                 .toList();
         invariants.onCommitted((_, of) -> committedNanos = of == partition ? time.nanos() : committedNanos);
@@ -65,7 +65,7 @@ final class SearchClients extends DatabaseClient {
     public void operate(SimulatedWorker worker, boolean faultFree) {
         Database database = databases.get(time.chance(0.75) ? 0 : 1);
         boolean isLong = cluster.has(Feature.LONG_REQUESTS) && !faultFree && time.chance(0.2);
-        int kind = time.random().nextInt(50);
+        int kind = time.random.nextInt(50);
         RedisBatch write;
         if (kind == 0) {
             write = batch(database, InternalCommands.FLUSH, true);
@@ -76,7 +76,7 @@ final class SearchClients extends DatabaseClient {
                     database, List.of("FT.CREATE index PREFIX 1 " + time.any(PREFIXES) + " SCHEMA x TAG"), isLong);
         } else {
             List<String> commands = new ArrayList<>();
-            for (int left = isLong ? 4 : 1 + time.random().nextInt(3); left > 0; left--) {
+            for (int left = isLong ? 4 : 1 + time.random.nextInt(3); left > 0; left--) {
                 commands.addAll(change(database));
             }
             if (cluster.has(Feature.LONG_REQUESTS) && time.chance(0.25)) {
@@ -94,10 +94,10 @@ final class SearchClients extends DatabaseClient {
         String key = time.any(KEYS);
         String field = time.any(FIELDS);
         String set = "HSET " + key + " " + field + " " + ++lastToken + (time.chance(0.3) ? PADDING : "");
-        int ttl = 1 + time.random().nextInt(MAX_TTL_MILLIS);
-        int kind = time.random().nextInt(12);
+        int ttl = 1 + time.random.nextInt(MAX_TTL_MILLIS);
+        int kind = time.random.nextInt(12);
         if (kind < 2) {
-            after(ttl + time.random().nextInt(200), () -> search(database, false));
+            after(ttl + time.random.nextInt(200), () -> search(database, false));
         }
         return switch (kind) {
             case 0 -> List.of(set, "PEXPIRE " + key + " " + ttl);
@@ -156,7 +156,7 @@ final class SearchClients extends DatabaseClient {
                             .replace(PADDING, "~"));
         }
         if (result instanceof Reply.Array(List<Reply> found) && !found.isEmpty()) {
-            cluster.coverage().used(Feature.SEARCH);
+            cluster.coverage.used(Feature.SEARCH);
         }
     }
 
@@ -185,7 +185,7 @@ final class SearchClients extends DatabaseClient {
     @Override
     public void awaitEnd() {
         if (cluster.has(Feature.SEARCH)
-                && !await(() -> cluster.workers().stream().noneMatch(SimulatedWorker::keepsSnapshots))) {
+                && !await(() -> cluster.workers.stream().noneMatch(SimulatedWorker::keepsSnapshots))) {
             throw violation(Invariant.CALM_SUCCEEDS, "without faults, a view of the search indexes is never released");
         }
     }

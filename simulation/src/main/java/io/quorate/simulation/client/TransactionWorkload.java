@@ -45,7 +45,7 @@ final class TransactionWorkload extends FeatureClient {
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
         RedisLog log = time.any(redis.shared);
-        int last = feature == Feature.LONG_REQUESTS ? time.random().nextInt(GROUPS) : 0;
+        int last = feature == Feature.LONG_REQUESTS ? time.random.nextInt(GROUPS) : 0;
         for (int group = 0; group <= last; group++) {
             redis.new Connection(worker, feature).send(log, List.of(write(group, redis.nextToken())), faultFree);
         }

@@ -37,7 +37,7 @@ final class WatchCalls {
 
     /** Checks that, without faults, every watch reaches the current end of the log. */
     void awaitEnd() {
-        long[] ends = new long[cluster.topology().partitions()];
+        long[] ends = new long[cluster.topology.partitions()];
         Arrays.setAll(ends, partition -> invariants.committed(partition).last());
         Optional<String> behind = behind(ends);
         for (int attempt = 1; attempt < END_POLLS && behind.isPresent(); attempt++) {

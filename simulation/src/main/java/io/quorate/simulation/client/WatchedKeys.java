@@ -35,7 +35,7 @@ final class WatchedKeys extends FeatureClient {
     @Override
     public void operate(SimulatedWorker worker, boolean faultFree) {
         RedisLog log = time.any(redis.shared);
-        String key = RedisLog.UNCHECKED + "watched-" + time.random().nextInt(KEYS);
+        String key = RedisLog.UNCHECKED + "watched-" + time.random.nextInt(KEYS);
         redis.sendUnchecked(log, worker, DatabaseClient.parse("WATCH " + key), false, reply -> {
             List<Reply> numbers = ((Reply.Array) reply).items();
             var watched =
@@ -46,7 +46,7 @@ final class WatchedKeys extends FeatureClient {
 
     private List<List<String>> transactions(String key) {
         String create = "SET " + key + " value";
-        return switch (time.random().nextInt(3)) {
+        return switch (time.random.nextInt(3)) {
             case 0 -> List.of(List.of(create), List.of("DEL " + key));
             case 1 -> List.of(List.of(create, "DEL " + key));
             default -> List.of(List.of(create + " PX 20"));
@@ -78,7 +78,7 @@ final class WatchedKeys extends FeatureClient {
                         Invariant.CONDITIONS_FOLLOW_THE_LOG,
                         "EXEC returned %s, although %s had changed since %s".formatted(reply, key, watched));
             }
-            cluster.coverage().record(Coverage.RareEvent.WATCH_NOTICED_REMOVAL);
+            cluster.coverage.record(Coverage.RareEvent.WATCH_NOTICED_REMOVAL);
         });
     }
 

@@ -58,7 +58,7 @@ final class Watcher {
     private ClusterWatch watch;
 
     Watcher(SimulatedCluster cluster, ReplicaChecks invariants, Bytes prefix, SimulatedWorker worker) {
-        int partitions = cluster.topology().partitions();
+        int partitions = cluster.topology.partitions();
         this.cluster = cluster;
         this.invariants = invariants;
         this.scope = new WatchScope(CLUSTER, partitions, 0, partitions);
@@ -126,7 +126,7 @@ final class Watcher {
 
     /** Consumes the available changes. A slow client sometimes stops in the middle of an entry. */
     private void consume() {
-        int max = cluster.time.chance(SLOW) ? cluster.time.random().nextInt(3) : Integer.MAX_VALUE;
+        int max = cluster.time.chance(SLOW) ? cluster.time.random.nextInt(3) : Integer.MAX_VALUE;
         for (int taken = 0; taken < max; taken++) {
             Optional<ClusterWatch.Delivery> next = watch.next();
             if (next.isEmpty()) {
@@ -141,7 +141,7 @@ final class Watcher {
         if (failure.problem() != Problem.POSITION_GONE) {
             return;
         }
-        cluster.coverage().record(Coverage.RareEvent.WATCH_POSITION_GONE);
+        cluster.coverage.record(Coverage.RareEvent.WATCH_POSITION_GONE);
         CommittedLog log = invariants.committed(partition);
         long entriesBehind = watch.position()
                 .after(partition)
@@ -157,7 +157,7 @@ final class Watcher {
     }
 
     private void deliver(ClusterWatch.Delivery delivery) {
-        cluster.coverage().record(Coverage.RareEvent.CHANGE_WATCHED);
+        cluster.coverage.record(Coverage.RareEvent.CHANGE_WATCHED);
         Optional<Logged> expected = next(delivery.partition(), Long.MAX_VALUE);
         if (!expected.map(logged -> withoutOffset(logged.change()))
                 .equals(Optional.of(withoutOffset(delivery.change())))) {

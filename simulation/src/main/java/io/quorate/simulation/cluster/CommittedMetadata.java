@@ -11,15 +11,11 @@ import java.util.Map;
 /** The committed cluster metadata, built by applying committed commands as every controller does. */
 final class CommittedMetadata {
     private final Coverage coverage;
-    private final ClusterState state = new ClusterState();
+    final ClusterState state = new ClusterState();
     private final Map<Integer, PartitionState> before = new HashMap<>();
 
     CommittedMetadata(Coverage coverage) {
         this.coverage = coverage;
-    }
-
-    ClusterState state() {
-        return state;
     }
 
     /** Applies a command and returns its changes. */

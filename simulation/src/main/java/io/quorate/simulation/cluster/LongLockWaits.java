@@ -69,7 +69,7 @@ public final class LongLockWaits {
     /** A Redis request has none, because it waits for a long request without a timeout. */
     private Map<Integer, Claim> claimsOf(ClientRequest request) {
 
-        Partitioning partitioning = cluster.topology().partitioning();
+        Partitioning partitioning = cluster.topology.partitioning();
         return switch (request) {
             case ClientRequest.Write(WriteRequest write)
             when write.clears() -> Map.of(request.partition(partitioning), Claim.toClear());
@@ -100,7 +100,7 @@ public final class LongLockWaits {
     }
 
     private boolean isBlocked(Wait wait) {
-        return cluster.workers().stream().flatMap(worker -> worker.core().stream()).flatMap(core -> ReplicaInspector.all(core).stream())
+        return cluster.workers.stream().flatMap(worker -> worker.core().stream()).flatMap(core -> ReplicaInspector.all(core).stream())
                 .anyMatch(replica -> wait.claims.containsKey(replica.partition())
                         && replica.longRequestBlocks(wait.claims.get(replica.partition())));
     }

@@ -28,7 +28,7 @@ public final class ReplicaInspector {
 
     private ReplicaInspector(ReplicaRoles roles) {
         this.roles = roles;
-        this.replica = roles.replica();
+        this.replica = roles.replica;
     }
 
     public static List<ReplicaInspector> all(WorkerCore core) {
@@ -64,7 +64,7 @@ public final class ReplicaInspector {
 
     /** Whether the reply to a fence is waiting for a lease to expire. */
     public boolean awaitsPromise() {
-        return roles.fencing().awaitsPromise();
+        return roles.fencing.awaitsPromise();
     }
 
     public boolean isInstalling() {
@@ -79,15 +79,15 @@ public final class ReplicaInspector {
             case SUPERSEDED -> leads() && state.partition(partition()).map(PartitionState::term).orElse(0L) > term();
             case FOLLOWING -> !leads();
             case UNCOMMITTED_TAIL -> last().index() > applied().index();
-            case LEASE_GRANTED -> roles.fencing().hasPromised();
+            case LEASE_GRANTED -> roles.fencing.hasPromised();
             case FENCE_AWAITS_LEASE -> awaitsPromise();
             case TRANSACTION_OPEN -> leads() && !replica.transactions().isEmpty();
-            case LOADING -> replica.storeReads().loadsInFlight() > 0;
-            case CHECKPOINT -> core.checkpoint().isRunning();
+            case LOADING -> replica.storeReads.loadsInFlight() > 0;
+            case CHECKPOINT -> core.checkpoint.isRunning();
             case DISK_BEHIND -> core.backpressure().diskIsBehind();
             case SENDING_SNAPSHOT -> anyPeer(peer -> peer.snapshot != null);
             case CATCHING_UP -> anyPeer(peer -> peer.pin != null && peer.snapshot == null);
-            case RECEIVING_SNAPSHOT -> roles.receiver().isReceiving();
+            case RECEIVING_SNAPSHOT -> roles.receiver.isReceiving();
             case INSTALLING_SNAPSHOT -> isInstalling();
             case UNSYNCED_TAIL, ELECTION, MINORITY_FENCED, SEVERAL_CONFIGURATIONS, LEARNING, NEW_CONFIGURATION -> false;
         };
@@ -95,7 +95,7 @@ public final class ReplicaInspector {
 
     private boolean anyPeer(Predicate<Progress> condition) {
         return roles.leader()
-                .filter(leader -> leader.quorum().term.peers().stream().anyMatch(condition))
+                .filter(leader -> leader.quorum.term.peers().stream().anyMatch(condition))
                 .isPresent();
     }
 
@@ -104,58 +104,58 @@ public final class ReplicaInspector {
     }
 
     public LogPosition durable() {
-        return replica.log().durable();
+        return replica.log.durable();
     }
 
     /** Whether the entry is durable here, in the log or in the store. */
     public boolean holdsOnDisk(LogPosition position) {
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         return position.index() < log.base().index()
                 || (position.index() <= log.durableIndex() && log.matches(position));
     }
 
     public LogPosition last() {
-        return replica.log().last();
+        return replica.log.last();
     }
 
     /** Returns the last entries of the log that are still in memory. */
     public List<Entry> lastEntries(int limit) {
-        return replica.log().lastEntries(limit);
+        return replica.log.lastEntries(limit);
     }
 
     /** Returns how many members are known to have the entry on disk; 0 unless this is the leader. */
     public int acknowledgements(long index) {
         return roles.leader()
-                .map(leader -> leader.quorum().term.acknowledgements(index))
+                .map(leader -> leader.quorum.term.acknowledgements(index))
                 .orElse(0);
     }
 
     public LogPosition applied() {
-        return replica.table().applied();
+        return replica.table.applied();
     }
 
     public int idempotencyRecords() {
-        return replica.table().idempotencyRecords();
+        return replica.table.idempotencyRecords();
     }
 
     /** The applied entries after {@code index} that are still in memory. */
     public List<Entry> appliedAfter(long index) {
         List<Entry> entries = new ArrayList<>();
-        long first = Math.max(index, replica.log().base().index()) + 1;
-        for (long i = first; i <= replica.table().applied().index(); i++) {
-            entries.add(replica.log().entryAt(i));
+        long first = Math.max(index, replica.log.base().index()) + 1;
+        for (long i = first; i <= replica.table.applied().index(); i++) {
+            entries.add(replica.log.entryAt(i));
         }
         return entries;
     }
 
     /** Returns the key's record, expired or not: from memory, or else {@code stored}. */
     public Optional<Record> record(Space space, Bytes key, Optional<Record> stored) {
-        return orStored(replica.table().lookup(space, key, false), () -> stored);
+        return orStored(replica.table.lookup(space, key, false), () -> stored);
     }
 
     /** As {@link #record}, but fills the read cache like a client, so that a later check finds a stale entry. */
     public Optional<Record> read(Space space, Bytes key, Supplier<Optional<Record>> stored) {
-        return orStored(replica.table().lookup(space, key), stored);
+        return orStored(replica.table.lookup(space, key), stored);
     }
 
     private static Optional<Record> orStored(Lookup inMemory, Supplier<Optional<Record>> stored) {

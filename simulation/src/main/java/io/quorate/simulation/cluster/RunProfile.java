@@ -54,10 +54,10 @@ public record RunProfile(
     public static RunProfile random(Timeline time, List<Feature> features) {
         return new RunProfile(
                 time.chance(0.3) ? 15_000 : 1_500,
-                MAX_CALL_PAUSES_MICROS[time.random().nextInt(MAX_CALL_PAUSES_MICROS.length)],
+                MAX_CALL_PAUSES_MICROS[time.random.nextInt(MAX_CALL_PAUSES_MICROS.length)],
                 time.chance(0.2) ? FEW_IDEMPOTENCY_RECORDS : WorkerSettings.STANDARD.maxIdempotencyRecords(),
                 time.chance(0.3) ? ONE_ENTRY_BYTES : APPEND_BYTES,
-                BUSY_PROBABILITIES[time.random().nextInt(BUSY_PROBABILITIES.length)],
+                BUSY_PROBABILITIES[time.random.nextInt(BUSY_PROBABILITIES.length)],
                 false,
                 features);
     }

@@ -42,21 +42,22 @@ public final class SimulatedCluster {
     public final Timeline time;
     public final SimulatedNetwork network;
     public final Requests requests;
+    public final Topology topology;
+    public final RunProfile profile;
+    public final List<SimulatedWorker> workers = new ArrayList<>();
+    public final SimulatedControllers controllers;
+    /** Present if the cluster grows by itself. */
+    public final Optional<SimulatedNodes> nodes;
+    public final Releases releases;
+    public final Coverage coverage = new Coverage();
+    public final LongLockWaits longLockWaits = new LongLockWaits(this);
     private final long seed;
-    private final Topology topology;
     private final boolean drift;
     private final Optional<InjectedBug> bug;
-    private final RunProfile profile;
     private final Set<Feature> features = EnumSet.noneOf(Feature.class);
-    private final List<SimulatedWorker> workers = new ArrayList<>();
-    private final SimulatedControllers controllers;
-    private final Optional<SimulatedNodes> nodes;
-    private final Releases releases;
-    private final Coverage coverage = new Coverage();
     /** The chunks of snapshots under short names, so that messages can carry them without encoding. */
     final Map<Bytes, Map<StateKey, Record>> chunks = new HashMap<>();
 
-    private final LongLockWaits longLockWaits = new LongLockWaits(this);
     private long faultFreeUntilNanos;
     private RedisConfig redisConfig = RedisConfig.NONE;
     long tasksHeldUntilNanos;
@@ -121,7 +122,7 @@ public final class SimulatedCluster {
     private SimulatedWorker newWorker(int number) {
         SimulatedWorker worker = new SimulatedWorker("w" + number, this, new UUID(seed, number));
         if (drift) {
-            worker.clock.drift(time.random().nextLong(-SimulatedClock.MAX_DRIFT_PPM, SimulatedClock.MAX_DRIFT_PPM + 1));
+            worker.clock.drift(time.random.nextLong(-SimulatedClock.MAX_DRIFT_PPM, SimulatedClock.MAX_DRIFT_PPM + 1));
         }
         return worker;
     }
@@ -201,23 +202,11 @@ public final class SimulatedCluster {
         tasksHeldUntilNanos = nanos;
     }
 
-    public Releases releases() {
-        return releases;
-    }
-
-    public Topology topology() {
-        return topology;
-    }
-
     /** Whether the outcome is a rejection that the small limits on the log explain. */
     public boolean isBackpressure(Outcome outcome, long sentNanos) {
         return outcome instanceof Outcome.NotApplied rejection
                 && rejection.problem() == Problem.OVERLOADED
-                && workers().stream().anyMatch(worker -> worker.hadBacklogSince(sentNanos));
-    }
-
-    public LongLockWaits longLockWaits() {
-        return longLockWaits;
+                && workers.stream().anyMatch(worker -> worker.hadBacklogSince(sentNanos));
     }
 
     /** Whether all faults have been repaired for a while, so that requests must succeed. */
@@ -227,10 +216,6 @@ public final class SimulatedCluster {
 
     public void faultFreeUntil(long nanos) {
         faultFreeUntilNanos = nanos;
-    }
-
-    public RunProfile profile() {
-        return profile;
     }
 
     Rules rules() {
@@ -249,19 +234,6 @@ public final class SimulatedCluster {
     /** Whether recovery reads this log record. */
     boolean recovers(LogRecord record) {
         return !(record instanceof LogRecord.TermRaised) || !hasBug(InjectedBug.FORGET_TERM_AT_RESTART);
-    }
-
-    public SimulatedControllers controllers() {
-        return controllers;
-    }
-
-    /** Present if the cluster grows by itself. */
-    public Optional<SimulatedNodes> nodes() {
-        return nodes;
-    }
-
-    public List<SimulatedWorker> workers() {
-        return workers;
     }
 
     public Optional<SimulatedWorker> anyRunningWorker() {
@@ -288,7 +260,7 @@ public final class SimulatedCluster {
     }
 
     public UUID newDisk() {
-        return new UUID(time.random().nextLong(), time.random().nextLong());
+        return new UUID(time.random.nextLong(), time.random.nextLong());
     }
 
     /**
@@ -315,10 +287,6 @@ public final class SimulatedCluster {
 
     private boolean hasDisk(Member member) {
         return worker(member.worker()).runsOn(member);
-    }
-
-    public Coverage coverage() {
-        return coverage;
     }
 
     Observer observer() {

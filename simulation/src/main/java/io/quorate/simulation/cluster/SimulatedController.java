@@ -66,7 +66,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
         connected.clear();
         heartbeats.clear();
         pausedUntilNanos = 0;
-        SimulatedCluster.Topology topology = cluster.topology();
+        SimulatedCluster.Topology topology = cluster.topology;
         boolean first = group.committedState().settings().isEmpty();
         core = new ControllerCore(
                 new ControllerSettings(
@@ -83,7 +83,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
                         Optional.of(topology.partitioner()),
                         cluster.monitorsHealth() && !cluster.hasBug(InjectedBug.IGNORE_SICK_WORKERS),
                         topology.grows()),
-                new UUID(topology.replicas(), time.random().nextLong()),
+                new UUID(topology.replicas(), time.random.nextLong()),
                 cluster.controllerRules());
         cluster.network.connect(id, this);
         recoveredMillis.ifPresent(millis -> handle(new ControllerInput.Recovered(millis)));
@@ -117,7 +117,7 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
             if (!running.controllers().equals(group.releases())) {
                 handle(new ControllerInput.ControllersProbed(group.releases()));
             }
-            if (cluster.topology().grows()
+            if (cluster.topology.grows()
                     && running.active()
                     && !running.voters().equals(group.ids())) {
                 handle(new ControllerInput.VotersObserved(new TreeSet<>(group.ids())));
@@ -162,8 +162,8 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
     }
 
     private void catchUpNow() {
-        while (appliedCommands < group.committed().size()) {
-            SimulatedControllers.Command command = group.committed().get(appliedCommands++);
+        while (appliedCommands < group.committed.size()) {
+            SimulatedControllers.Command command = group.committed.get(appliedCommands++);
             handle(new ControllerInput.Committed(command.index(), command.epoch(), command.bytes()));
         }
     }
@@ -214,9 +214,9 @@ public final class SimulatedController implements SimulatedNetwork.Receiver {
                 throw new IllegalStateException(
                         "controller %s rejected valid settings: %s".formatted(id, conflict.line()));
             case ControllerEffect.Log log -> time.publish(new Event.ControllerLogged(id, log));
-            case ControllerEffect.AddVoter add -> cluster.nodes().orElseThrow().addVoter(this, add);
+            case ControllerEffect.AddVoter add -> cluster.nodes.orElseThrow().addVoter(this, add);
             case ControllerEffect.RemoveVoter remove ->
-                cluster.nodes().orElseThrow().removeVoter(this, remove);
+                cluster.nodes.orElseThrow().removeVoter(this, remove);
             case ControllerEffect.RequestHeartbeats _, ControllerEffect.AdminReply _ -> {}
         }
     }

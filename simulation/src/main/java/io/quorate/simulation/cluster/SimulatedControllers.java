@@ -42,7 +42,7 @@ public final class SimulatedControllers {
     private final SimulatedCluster cluster;
     private final Timeline time;
     private final List<SimulatedController> controllers = new ArrayList<>();
-    private final List<Command> committed = new ArrayList<>();
+    final List<Command> committed = new ArrayList<>();
     private CommittedMetadata metadata;
     /** The controllers that are certain to have every committed command. */
     private List<SimulatedController> holders = List.of();
@@ -58,8 +58,8 @@ public final class SimulatedControllers {
     SimulatedControllers(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.time = cluster.time;
-        this.metadata = new CommittedMetadata(cluster.coverage());
-        for (int i = 1; i <= cluster.topology().controllers(); i++) {
+        this.metadata = new CommittedMetadata(cluster.coverage);
+        for (int i = 1; i <= cluster.topology.controllers(); i++) {
             controllers.add(newController());
         }
     }
@@ -114,11 +114,7 @@ public final class SimulatedControllers {
 
     /** Returns the state that results from the committed commands. */
     public ClusterState committedState() {
-        return metadata.state();
-    }
-
-    List<Command> committed() {
-        return committed;
+        return metadata.state;
     }
 
     void propose(SimulatedController proposer, long proposal, Bytes command) {
@@ -133,7 +129,7 @@ public final class SimulatedControllers {
                 commit(entry);
                 controllers.stream()
                         .filter(controller -> !decidesAlone(controller))
-                        .forEach(controller -> controller.catchUp(time.random().nextLong(50, 3_000)));
+                        .forEach(controller -> controller.catchUp(time.random.nextLong(50, 3_000)));
                 proposer.deliverLater(
                         3_000,
                         new ControllerInput.ProposalCompleted(proposal, new ProposalOutcome.Committed(entry.index())));
@@ -156,9 +152,9 @@ public final class SimulatedControllers {
         if (!salvages.equals(committedState().salvages())) {
             stale = false;
             minSurvivingLength = committed.size();
-            cluster.coverage().record(Coverage.RareEvent.SALVAGED);
+            cluster.coverage.record(Coverage.RareEvent.SALVAGED);
         }
-        cluster.releases()
+        cluster.releases
                 .checkReadBy(
                         Stream.concat(ids().stream(), committedState().workers().keySet().stream()),
                         Math.max(
@@ -201,7 +197,7 @@ public final class SimulatedControllers {
     }
 
     private Software release(SimulatedController controller) {
-        return controller.isUp() ? cluster.releases().of(controller.id) : Software.UNKNOWN;
+        return controller.isUp() ? cluster.releases.of(controller.id) : Software.UNKNOWN;
     }
 
     private static SortedMap<String, Software> releasesOf(
@@ -228,14 +224,14 @@ public final class SimulatedControllers {
         next.removeAll(leaving);
         next.addAll(added);
         Function<SimulatedController, Software> releaseOf = each -> cluster.hasBug(InjectedBug.GROUP_COUNTS_THE_DEAD)
-                ? cluster.releases().of(each.id)
+                ? cluster.releases.of(each.id)
                 : release(each);
         boolean atOnce = cluster.hasBug(InjectedBug.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
         if (!atOnce && problemWith(releasesOf(next, releaseOf)).isPresent()) {
             added.forEach(SimulatedController::crash);
             return;
         }
-        cluster.coverage()
+        cluster.coverage
                 .record(joining > 0 ? Coverage.RareEvent.CONTROLLER_ADDED : Coverage.RareEvent.CONTROLLER_REMOVED);
         commitMembers(next);
     }
@@ -284,7 +280,7 @@ public final class SimulatedControllers {
         committed
                 .subList(random.nextInt(minSurvivingLength, committed.size() + 1), committed.size())
                 .clear();
-        metadata = new CommittedMetadata(cluster.coverage());
+        metadata = new CommittedMetadata(cluster.coverage);
         committed.forEach(
                 command -> committedState().apply(MetadataCodec.decodeCommand(command.bytes()), command.epoch()));
         SimulatedController survivor = newController();
@@ -307,7 +303,7 @@ public final class SimulatedControllers {
         Optional<SimulatedController> before = active;
         active = Optional.empty();
         long delayMicros =
-                time.random().nextLong(100, cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE) ? 8_000_000 : 400_000);
+                time.random.nextLong(100, cluster.hasBug(InjectedBug.TWO_CONTROLLERS_DECIDE) ? 8_000_000 : 400_000);
         before.ifPresent(old -> old.deliverLater(
                 delayMicros,
                 new ControllerInput.ActivityChanged(new Activity(false, epoch, Optional.empty()), Optional.empty())));
@@ -318,7 +314,7 @@ public final class SimulatedControllers {
                 if (!hasMajority()) {
                     failOver();
                 } else {
-                    activate(up.get(time.random().nextInt(up.size())));
+                    activate(up.get(time.random.nextInt(up.size())));
                 }
             }
         });

@@ -131,7 +131,7 @@ final class SimulatedHeartbeats {
     }
 
     private void send() {
-        Optional<SimulatedController> controller = cluster.controllers().heartbeatTarget(worker.id);
+        Optional<SimulatedController> controller = cluster.controllers.heartbeatTarget(worker.id);
         if (inFlight || controller.isEmpty() || worker.isPaused()) {
             return;
         }
@@ -164,7 +164,7 @@ final class SimulatedHeartbeats {
     private Heartbeat heartbeat(WorkerCore core) {
         sequence++;
         List<Integer> stalled = core.stalled(worker.now());
-        boolean fullReport = full || core.reports().isFullReportDue();
+        boolean fullReport = full || core.reports.isFullReportDue();
         boolean healthy = !fullReport && unreachable.isEmpty() && stalled.isEmpty();
         long quietMillis = heartbeatSchedule.sent(core, healthy, worker.now());
         return new Heartbeat(
@@ -181,10 +181,10 @@ final class SimulatedHeartbeats {
                 quietMillis,
                 sequence,
                 fullReport,
-                fullReport ? core.reports().takeAll() : core.reports().take(1_024),
+                fullReport ? core.reports.takeAll() : core.reports.take(1_024),
                 List.copyOf(unreachable),
                 stalled,
-                cluster.releases().of(worker.id),
+                cluster.releases.of(worker.id),
                 0,
                 worker.diskIsFull(),
                 0,
@@ -194,13 +194,13 @@ final class SimulatedHeartbeats {
                 health().takeReport(true),
                 false,
                 Optional.empty(),
-                cluster.nodes().map(nodes -> nodes.announcement(worker)));
+                cluster.nodes.map(nodes -> nodes.announcement(worker)));
     }
 
     /** With CRC16, every incarnation advertises another address. */
     private RedisEndpoints redis() {
         Optional<String> address = Optional.of(worker.id + "-" + worker.incarnation() + ":2");
-        return cluster.topology().partitioner() == Partitioner.CRC16
+        return cluster.topology.partitioner() == Partitioner.CRC16
                 ? new RedisEndpoints(address, Optional.empty(), Optional.empty(), 0)
                 : RedisEndpoints.NONE;
     }
@@ -212,7 +212,7 @@ final class SimulatedHeartbeats {
         inFlight = false;
         if (!(response instanceof HeartbeatResponse.Accepted)) {
             health().heartbeatFailed();
-            worker.core().ifPresent(core -> core.reports().lost());
+            worker.core().ifPresent(core -> core.reports.lost());
         }
         switch (response) {
             case HeartbeatResponse.Accepted received -> {
@@ -239,7 +239,7 @@ final class SimulatedHeartbeats {
             case OLD_COPY -> worker.restartEmpty();
             case OTHER_CLUSTER, OTHER_SETTINGS -> {
                 // An upgrade may have skipped a worker that the cluster did not know.
-                if (!cluster.releases().upgrade(worker.id)) {
+                if (!cluster.releases.upgrade(worker.id)) {
                     throw new Violation(Invariant.CORE_CHECK, worker.id + " was rejected: " + rejection);
                 }
             }
@@ -250,7 +250,7 @@ final class SimulatedHeartbeats {
         if (epoch == processEpoch && number == sequence && inFlight) {
             health().heartbeatFailed();
             inFlight = false;
-            worker.core().ifPresent(core -> core.reports().lost());
+            worker.core().ifPresent(core -> core.reports.lost());
         }
     }
 }

@@ -46,7 +46,7 @@ final class SimulatedLogWriter {
     void persist(Effect.Persist persist) {
         LogRecord record = persist.record();
         if (worker.disk().holdsEntryOf(record)) {
-            cluster.coverage().record(Coverage.RareEvent.ENTRY_REWRITTEN);
+            cluster.coverage.record(Coverage.RareEvent.ENTRY_REWRITTEN);
         }
         worker.disk().append(persist.sequence(), record);
         if (record instanceof LogRecord.EntryWritten(int partition, Entry entry)) {
@@ -61,8 +61,8 @@ final class SimulatedLogWriter {
             startNanos = time.nanos();
             long upTo = worker.disk().lastSequence();
             long maxNanos = worker.maxSyncMicros() * 1_000;
-            long minNanos = cluster.profile().steady() ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
-            worker.whileAlive(time.random().nextLong(minNanos, maxNanos), () -> written(upTo));
+            long minNanos = cluster.profile.steady() ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
+            worker.whileAlive(time.random.nextLong(minNanos, maxNanos), () -> written(upTo));
         }
     }
 

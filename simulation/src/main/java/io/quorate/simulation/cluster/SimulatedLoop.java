@@ -82,14 +82,14 @@ final class SimulatedLoop {
         List<Consumer<WorkerCore>> inputs = List.copyOf(queued);
         queued.clear();
         if (inputs.size() > 1) {
-            cluster.coverage().record(Coverage.RareEvent.INPUTS_BATCHED);
+            cluster.coverage.record(Coverage.RareEvent.INPUTS_BATCHED);
         }
         runIteration(inputs);
     }
 
     private void runIteration(List<Consumer<WorkerCore>> inputs) {
-        if (time.chance(cluster.profile().busyProbability())) {
-            busyFor(time.random().nextLong(MIN_BUSY_NANOS, MAX_BUSY_NANOS));
+        if (time.chance(cluster.profile.busyProbability())) {
+            busyFor(time.random.nextLong(MIN_BUSY_NANOS, MAX_BUSY_NANOS));
         }
         isRunning = true;
         worker.runIteration(inputs);

@@ -58,7 +58,7 @@ final class SimulatedMaintenance {
                 worker.submit(core -> core.checkpoint(worker.now()));
             }
             if (++checks % CHECKS_PER_EVICTION == 0) {
-                worker.submit(core -> core.memory().evict(1));
+                worker.submit(core -> core.memory.evict(1));
             }
             if (cluster.has(Feature.WRITE_THROTTLE) && (worker.diskIsSlow() || wasBehind)) {
                 worker.submit(this::reportBacklog);
@@ -71,13 +71,13 @@ final class SimulatedMaintenance {
     private void reportBacklog(WorkerCore core) {
         boolean isBehind = worker.diskIsSlow();
         core.backpressure().compactionBacklog(isBehind ? 100 : 0);
-        if (core.memory().limit(isBehind ? SCARCE_BYTES : AMPLE_BYTES).throttledWrites() > 0) {
-            cluster.coverage().record(Coverage.RareEvent.WRITE_THROTTLED);
-            cluster.coverage().used(Feature.WRITE_THROTTLE);
+        if (core.memory.limit(isBehind ? SCARCE_BYTES : AMPLE_BYTES).throttledWrites() > 0) {
+            cluster.coverage.record(Coverage.RareEvent.WRITE_THROTTLED);
+            cluster.coverage.used(Feature.WRITE_THROTTLE);
         }
         if (core.backpressure().memoryIsReduced()) {
-            cluster.coverage().record(Coverage.RareEvent.MEMORY_REDUCED);
-            cluster.coverage().used(Feature.WRITE_THROTTLE);
+            cluster.coverage.record(Coverage.RareEvent.MEMORY_REDUCED);
+            cluster.coverage.used(Feature.WRITE_THROTTLE);
             core.checkpoint(worker.now());
         }
         wasBehind = isBehind || core.backpressure().memoryIsReduced();

@@ -35,8 +35,8 @@ public final class SimulatedNodes {
 
     SimulatedNodes(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.group = cluster.controllers();
-        controllers.put(cluster.workers().getFirst().id, group.all().getFirst());
+        this.group = cluster.controllers;
+        controllers.put(cluster.workers.getFirst().id, group.all().getFirst());
     }
 
     public SimulatedController controllerOf(SimulatedWorker node) {
@@ -62,7 +62,7 @@ public final class SimulatedNodes {
             controller.start();
         }
         if (joining() > 1) {
-            cluster.coverage().record(GrowthEvent.JOINS_RACED);
+            cluster.coverage.record(GrowthEvent.JOINS_RACED);
         }
         cluster.observer().onNodesChanged();
     }
@@ -70,7 +70,7 @@ public final class SimulatedNodes {
     /** Called before the worker stops. */
     void crashing(SimulatedWorker node) {
         boolean wasActive = isActive(node);
-        steps().forEach(step -> cluster.coverage().record(new Coverage.Crash(step, wasActive)));
+        steps().forEach(step -> cluster.coverage.record(new Coverage.Crash(step, wasActive)));
         controllerOf(node).crash();
         if (wasActive) {
             group.failOver();
@@ -88,7 +88,7 @@ public final class SimulatedNodes {
     /** Gives a node that is down a controller with a new ID. */
     public void loseControllerDisk(SimulatedWorker node) {
         if (votes(node)) {
-            cluster.coverage().record(GrowthEvent.VOTER_LOST_DISK);
+            cluster.coverage.record(GrowthEvent.VOTER_LOST_DISK);
         }
         controllers.put(node.id, group.newController());
     }
@@ -111,7 +111,7 @@ public final class SimulatedNodes {
         next.add(joining);
         Optional<String> problem = group.changeTo(next);
         if (problem.isEmpty() && removed.remove(joining)) {
-            cluster.coverage().record(GrowthEvent.VOTE_REGAINED);
+            cluster.coverage.record(GrowthEvent.VOTE_REGAINED);
         }
         return problem;
     }
@@ -128,7 +128,7 @@ public final class SimulatedNodes {
     }
 
     private Optional<String> stepDown() {
-        cluster.coverage().record(GrowthEvent.ACTIVE_STEPPED_DOWN);
+        cluster.coverage.record(GrowthEvent.ACTIVE_STEPPED_DOWN);
         group.failOver();
         return Optional.of("It is transferring its leadership.");
     }
@@ -141,7 +141,7 @@ public final class SimulatedNodes {
         if (problem.isEmpty()) {
             removed.add(leaving);
             if (group.all().size() == 1) {
-                cluster.coverage().record(GrowthEvent.SECOND_VOTE_REMOVED);
+                cluster.coverage.record(GrowthEvent.SECOND_VOTE_REMOVED);
             }
             if (wasUp) {
                 leaving.start();
@@ -166,7 +166,7 @@ public final class SimulatedNodes {
                     ? change.apply()
                     : Optional.of("The controller is no longer active.");
             if (problem.isPresent() || isLate) {
-                cluster.coverage()
+                cluster.coverage
                         .record(
                                 problem.isPresent()
                                         ? GrowthEvent.VOTE_CHANGE_FAILED
@@ -209,7 +209,7 @@ public final class SimulatedNodes {
     private long joining() {
         Map<String, String> known =
                 group.committedState().growth().map(Growth::controllers).orElse(new TreeMap<>());
-        return cluster.workers().stream()
+        return cluster.workers.stream()
                 .skip(1)
                 .filter(node -> node.isUp() && !controllerOf(node).id.equals(known.get(node.id)))
                 .count();

@@ -64,7 +64,7 @@ final class SimulatedStore {
     void load(Effect.Load load) {
         // A Redis request loads many keys, and writes should be able to commit between the first and the last.
         long maxNanos = cluster.hasRedisClients() && time.chance(SLOW_LOADS) ? MAX_SLOW_LOAD_NANOS : 400_000;
-        worker.whileAlive(time.random().nextLong(20_000, maxNanos), () -> {
+        worker.whileAlive(time.random.nextLong(20_000, maxNanos), () -> {
             boolean readable = worker.disk().isReadable(load.partition(), load.space(), load.key());
             if (!readable && !cluster.hasBug(InjectedBug.DAMAGED_IS_ABSENT)) {
                 worker.submit(core -> core.loadFailed(load.partition(), load.readId(), worker.now()));
@@ -77,7 +77,7 @@ final class SimulatedStore {
     }
 
     void scan(Effect.Scan scan) {
-        worker.whileAlive(time.random().nextLong(20_000, 900_000), () -> {
+        worker.whileAlive(time.random.nextLong(20_000, 900_000), () -> {
             if (isCorrupted(scan.partition())) {
                 worker.submit(core -> core.loadFailed(scan.partition(), scan.readId(), worker.now()));
                 return;
@@ -94,7 +94,7 @@ final class SimulatedStore {
 
     void count(Effect.Count count) {
         int level = worker.core().orElseThrow().level();
-        worker.whileAlive(time.random().nextLong(20_000, 900_000), () -> {
+        worker.whileAlive(time.random.nextLong(20_000, 900_000), () -> {
             Optional<List<KeyCounts>> counts = isCorrupted(count.partition())
                     ? Optional.empty()
                     : Optional.of(worker.disk().counts(count.partition(), count.unflushed(), level));
@@ -115,7 +115,7 @@ final class SimulatedStore {
 
     private void enqueue(Runnable work) {
         long start = Math.max(busyUntilNanos, time.nanos());
-        busyUntilNanos = start + time.random().nextLong(20_000, Math.max(800_000, worker.maxSyncMicros() * 500));
+        busyUntilNanos = start + time.random.nextLong(20_000, Math.max(800_000, worker.maxSyncMicros() * 500));
         worker.whileAlive(busyUntilNanos - time.nanos(), work);
     }
 
@@ -178,7 +178,7 @@ final class SimulatedStore {
         if (!task.keepsSnapshot()) {
             // Exports and the sweeps of redelivery run tasks too.
             if (cluster.has(Feature.LONG_REQUESTS) && task instanceof LongEvaluation) {
-                cluster.coverage().used(Feature.LONG_REQUESTS);
+                cluster.coverage.used(Feature.LONG_REQUESTS);
             }
         } else if (task instanceof IndexUpdate || !cluster.hasBug(InjectedBug.EXPORT_READS_CURRENT_STATE)) {
             view = views.computeIfAbsent(task, _ -> worker.disk().snapshot(partition));
@@ -202,7 +202,7 @@ final class SimulatedStore {
         worker.whileAlive(
                 Math.max(
                         cluster.tasksHeldUntilNanos - time.nanos(),
-                        time.random()
+                        time.random
                                 .nextLong(time.chance(SLOW_TASKS) ? MAX_SLOW_TASK_NANOS : MAX_SLOW_LOAD_NANOS / 10)),
                 () -> worker.submit(core -> core.taskEnded(partition, task, worker.now())));
     }
@@ -225,7 +225,7 @@ final class SimulatedStore {
 
     private void installed(Effect.InstallSnapshot install, Map<StateKey, Record> records) {
         worker.disk().install(install.meta(), records);
-        cluster.coverage().record(Coverage.RareEvent.SNAPSHOT_INSTALLED);
+        cluster.coverage.record(Coverage.RareEvent.SNAPSHOT_INSTALLED);
         worker.submit(core -> core.snapshotInstalled(install.partition(), install.transfer(), worker.now()));
     }
 

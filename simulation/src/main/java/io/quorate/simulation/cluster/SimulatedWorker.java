@@ -195,7 +195,7 @@ public final class SimulatedWorker {
     }
 
     public void start() {
-        incarnation = Incarnation.next(incarnation, time.random().nextInt(Incarnation.NONCES));
+        incarnation = Incarnation.next(incarnation, time.random.nextInt(Incarnation.NONCES));
         processEpoch++;
         wakeAt = Long.MAX_VALUE;
         log.start();
@@ -204,7 +204,7 @@ public final class SimulatedWorker {
         core = new WorkerCore(
                 member(),
                 incarnation,
-                cluster.profile().workerSettings(cluster.hasLargeEntries()),
+                cluster.profile.workerSettings(cluster.hasLargeEntries()),
                 cluster.rules(),
                 LeaderCommands.ENGINE,
                 disk.lastSequence(),
@@ -224,15 +224,15 @@ public final class SimulatedWorker {
                 (millis, step) -> whileAlive(millis * Now.NANOS_PER_MILLI, () -> submit(_ -> step.run())),
                 this::respond);
         cluster.network.connect(id, this::receive);
-        cluster.workers().forEach(other -> {
+        cluster.workers.forEach(other -> {
             if (other != this && other.isUp()) {
                 submit(running -> running.linkUp(other.id, now()));
                 other.submit(running -> running.linkUp(id, other.now()));
             }
         });
-        cluster.controllers().all().forEach(controller -> controller.link(id, Link.CONNECTED));
-        cluster.workers().forEach(other -> other.heartbeats.reached(id));
-        cluster.nodes().ifPresent(nodes -> nodes.started(this));
+        cluster.controllers.all().forEach(controller -> controller.link(id, Link.CONNECTED));
+        cluster.workers.forEach(other -> other.heartbeats.reached(id));
+        cluster.nodes.ifPresent(nodes -> nodes.started(this));
         heartbeats.start(log::syncs);
         maintenance.start();
     }
@@ -263,7 +263,7 @@ public final class SimulatedWorker {
 
     /** Kills the process. A prefix of the unsynced log may survive. */
     public void crash() {
-        stop(disk.lastSequence() - time.random().nextLong(0, 6));
+        stop(disk.lastSequence() - time.random.nextLong(0, 6));
         refuseConnections();
     }
 
@@ -273,7 +273,7 @@ public final class SimulatedWorker {
     }
 
     private void stop(long survivingSequence) {
-        cluster.nodes().ifPresent(nodes -> nodes.crashing(this));
+        cluster.nodes.ifPresent(nodes -> nodes.crashing(this));
         core = null;
         processEpoch++;
         recoveredWhileDown = null;
@@ -285,8 +285,8 @@ public final class SimulatedWorker {
     }
 
     public void refuseConnections() {
-        cluster.controllers().all().forEach(controller -> controller.link(id, Link.REFUSED));
-        cluster.workers().forEach(other -> {
+        cluster.controllers.all().forEach(controller -> controller.link(id, Link.REFUSED));
+        cluster.workers.forEach(other -> {
             other.submit(running -> running.linkDown(id, other.now()));
             other.heartbeats.onConnectionRefused(id);
         });
@@ -306,7 +306,7 @@ public final class SimulatedWorker {
 
     /** Restarts with an empty disk after the controller has detected a stale one. */
     void restartEmpty() {
-        cluster.coverage().record(Coverage.RareEvent.STALE_DISK_DETECTED);
+        cluster.coverage.record(Coverage.RareEvent.STALE_DISK_DETECTED);
         crash();
         loseDisk(cluster.newDisk());
         start();
@@ -351,12 +351,12 @@ public final class SimulatedWorker {
     private boolean isDetectable(Image image) {
         return isBelowWatermark(image)
                 || Incarnation.isLater(
-                        cluster.controllers().committedState().incarnationOf(member()), image.incarnation());
+                        cluster.controllers.committedState().incarnationOf(member()), image.incarnation());
     }
 
     /** Whether the snapshot is older than the recorded watermark, and so outside the undetectable window. */
     private boolean isBelowWatermark(Image image) {
-        Watermark recorded = cluster.controllers().committedState().watermarkOf(member());
+        Watermark recorded = cluster.controllers.committedState().watermarkOf(member());
         return image.confirmed() < recorded.confirmed() || image.disk().lastSequence() < recorded.sequence();
     }
 
@@ -384,7 +384,7 @@ public final class SimulatedWorker {
     }
 
     public long maxSyncMicros() {
-        return Math.max(maxSyncMicros, cluster.profile().maxSyncMicros());
+        return Math.max(maxSyncMicros, cluster.profile.maxSyncMicros());
     }
 
     public boolean diskIsSlow() {
@@ -420,7 +420,7 @@ public final class SimulatedWorker {
     public void request(long requestId, ClientRequest request, long timeoutNanos) {
         time.publish(new Event.RequestReceived(requestId, id, request));
         if (cluster.isFaultFree()) {
-            cluster.longLockWaits().sent(requestId, request);
+            cluster.longLockWaits.sent(requestId, request);
         }
         submit(_ -> connections().request(requestId, request, timeoutNanos));
     }
@@ -439,7 +439,7 @@ public final class SimulatedWorker {
     private void respond(long requestId, ClientReply reply) {
         time.publish(new Event.ResponseSent(requestId, reply));
         cluster.requests.respond(requestId, reply);
-        cluster.longLockWaits().ended(requestId);
+        cluster.longLockWaits.ended(requestId);
     }
 
     /** Sends a blocking Redis command. */
@@ -514,7 +514,7 @@ public final class SimulatedWorker {
             case Effect.SendReply send ->
                 cluster.network.send(id, send.worker(), new Message.ReplicationReplies(List.of(send.reply())));
             case Effect.ReplyToController response -> {
-                cluster.coverage().onDirectiveReply(response.reply());
+                cluster.coverage.onDirectiveReply(response.reply());
                 cluster.network.send(
                         id, response.controller(), new Message.DirectiveReplies(List.of(response.reply())));
             }

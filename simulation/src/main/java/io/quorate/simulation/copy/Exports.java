@@ -62,7 +62,7 @@ public final class Exports extends DatabaseClient {
             return;
         }
         new Export(true).start();
-        if (!await(() -> running == 0 && cluster.workers().stream().noneMatch(SimulatedWorker::keepsSnapshots))) {
+        if (!await(() -> running == 0 && cluster.workers.stream().noneMatch(SimulatedWorker::keepsSnapshots))) {
             throw violation(Invariant.EXPORT_IS_ONE_STATE, "without faults, a snapshot is never released");
         }
     }
@@ -105,7 +105,7 @@ public final class Exports extends DatabaseClient {
         }
 
         private void list(Bytes from) {
-            int limit = 1 + time.random().nextInt(MAX_PAGE_KEYS);
+            int limit = 1 + time.random.nextInt(MAX_PAGE_KEYS);
             var scan = new ScanRequest(partition, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.VALUES);
             request(CopyCommandsV1.at(id, CopyCommandsV1.list(scan)), reply -> {
                 var page = (ScanOutcome.Page) CopyCommandsV1.decode(((Reply.Bulk) reply).bytes());
@@ -117,7 +117,7 @@ public final class Exports extends DatabaseClient {
                     throw mismatch("has a page of %s, and lacks %s"
                             .formatted(page.served().applied(), remaining));
                 }
-                page.next().ifPresentOrElse(this::list, () -> cluster.coverage().used(Feature.EXPORT_SNAPSHOTS));
+                page.next().ifPresentOrElse(this::list, () -> cluster.coverage.used(Feature.EXPORT_SNAPSHOTS));
             });
         }
 
@@ -129,7 +129,7 @@ public final class Exports extends DatabaseClient {
             if (log.dividesWrite(state.index(), this::isExported)) {
                 throw mismatch("has a part of a long write");
             }
-            log.keys().stream()
+            log.keys.stream()
                     .map(StateKey::key)
                     .filter(this::isExported)
                     .filter(key -> log.visible(key, state.index()).isPresent())

@@ -95,7 +95,7 @@ public final class WriteBlocks extends DatabaseClient {
     }
 
     private void checkUnchanged(Database database, long acknowledgedIndex) {
-        cluster.coverage().used(Feature.READ_ONLY_DATABASES);
+        cluster.coverage.used(Feature.READ_ONLY_DATABASES);
         for (long index = acknowledgedIndex; index <= log.last(); index++) {
             if (!isReadOnly(database, index)) {
                 if (mayBeLifted) {

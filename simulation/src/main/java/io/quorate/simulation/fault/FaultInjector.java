@@ -77,13 +77,13 @@ public final class FaultInjector {
     /** A cluster-wide fault ignores the worker that triggered it. */
     private void inject(FaultPlan.Planned planned, SimulatedWorker worker, RandomGenerator random) {
         FaultKind kind = planned.kind();
-        ClusterState state = cluster.controllers().committedState();
+        ClusterState state = cluster.controllers.committedState();
         if (kind.isClusterWide()) {
-            cluster.coverage().recordFault(kind, state);
+            cluster.coverage.recordFault(kind, state);
             time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.empty()));
             injectIntoCluster(kind, random);
         } else {
-            cluster.coverage()
+            cluster.coverage
                     .recordFault(
                             kind, worker.member(), worker.core(), worker.disk().hasUnsynced(), state);
             time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.of(worker.id)));
@@ -101,7 +101,7 @@ public final class FaultInjector {
     /** Fires an armed fault if the worker is in its trigger step. */
     public void afterIteration(SimulatedWorker worker, WorkerCore core) {
         for (Armed armed : waiting) {
-            if (Coverage.isIn(core, armed.step(), cluster.controllers().committedState())) {
+            if (Coverage.isIn(core, armed.step(), cluster.controllers.committedState())) {
                 fire(armed, worker, 1);
                 return;
             }
@@ -117,7 +117,7 @@ public final class FaultInjector {
         switch (kind) {
             case CONTROLLER_CRASH -> crash(anyController(random), random);
             case CONTROLLER_PAUSE -> anyController(random).pause(random.nextLong(50, 8_000) * Now.NANOS_PER_MILLI);
-            case TAKEOVER -> cluster.controllers().failOver();
+            case TAKEOVER -> cluster.controllers.failOver();
             case SETTINGS -> settings(random);
             case GROUP -> operator.changeGroup(random);
             case RELEASE -> operator.upgrade(random, process -> restart(process, random));
@@ -127,7 +127,7 @@ public final class FaultInjector {
                 time.wallOffset(
                         random.nextInt(3) == 0 ? 0 : random.nextLong(-MAX_CLOCK_STEP_MILLIS, MAX_CLOCK_STEP_MILLIS));
             case SPLIT -> links.split(random);
-            default -> cluster.workers().forEach(each -> crash(each, 1_000, SHORT_OUTAGE_MICROS, random));
+            default -> cluster.workers.forEach(each -> crash(each, 1_000, SHORT_OUTAGE_MICROS, random));
         }
     }
 
@@ -138,7 +138,7 @@ public final class FaultInjector {
                 if (random.nextBoolean()) {
                     links.isolateFromAll(worker, random);
                 }
-                cluster.workers().stream()
+                cluster.workers.stream()
                         .filter(other -> other != worker)
                         .forEach(other -> crash(other, 1_000, IMMEDIATE_MICROS, random));
             }
@@ -171,16 +171,16 @@ public final class FaultInjector {
 
     /** Fires armed faults whose step a metadata commit has started, before the workers learn of it. */
     public void afterMetadataCommit() {
-        ClusterState state = cluster.controllers().committedState();
+        ClusterState state = cluster.controllers.committedState();
         if (state.settings().filter(each -> each.effectiveWriteQuorum() == 1).isPresent()) {
             state.partitions().forEach((number, partition) -> singleCopyTerms.put(number, partition.term()));
         }
         waiting.stream()
-                .filter(armed -> cluster.coverage().stepsOf(state).contains(armed.step()))
+                .filter(armed -> cluster.coverage.stepsOf(state).contains(armed.step()))
                 .findFirst()
                 .ifPresent(armed ->
                         fire(armed, anyWorker(armed.random()), armed.random().nextLong(1, PROPAGATION_MICROS * 1_000)));
-        for (SimulatedWorker worker : cluster.workers()) {
+        for (SimulatedWorker worker : cluster.workers) {
             worker.core().ifPresent(core -> afterIteration(worker, core));
         }
     }
@@ -195,40 +195,40 @@ public final class FaultInjector {
     private void crash(SimulatedController controller, RandomGenerator random) {
         if (controller.isUp()) {
             boolean wasActive =
-                    cluster.controllers().active().filter(controller::equals).isPresent();
+                    cluster.controllers.active().filter(controller::equals).isPresent();
             controller.crash();
             later(random, 300_000, 2_000_000, () -> {
-                if (!controller.isUp() && cluster.controllers().all().contains(controller)) {
+                if (!controller.isUp() && cluster.controllers.all().contains(controller)) {
                     controller.start();
                 }
             });
             if (wasActive) {
-                cluster.controllers().failOver();
+                cluster.controllers.failOver();
             }
         }
     }
 
     private void restart(String process, RandomGenerator random) {
-        cluster.workers().stream()
+        cluster.workers.stream()
                 .filter(worker -> worker.id.equals(process))
                 .forEach(worker -> crash(worker, 1_000, SHORT_OUTAGE_MICROS, random));
-        cluster.controllers().all().stream()
+        cluster.controllers.all().stream()
                 .filter(controller -> controller.id.equals(process))
                 .forEach(controller -> crash(controller, random));
     }
 
     /** A controller with stale metadata cannot detect a stale disk, and may revert to a write quorum of one. */
     private void loseControllers(RandomGenerator random) {
-        if (cluster.releases().older().isEmpty()
+        if (cluster.releases.older().isEmpty()
                 && isNothingCorrupted()
-                && cluster.workers().stream().noneMatch(SimulatedWorker::hasStaleDisk)) {
+                && cluster.workers.stream().noneMatch(SimulatedWorker::hasStaleDisk)) {
             operator.loseControllers(random);
         }
     }
 
     private void settings(RandomGenerator random) {
         int replicas = random.nextInt(1, Math.min(MAX_REPLICAS, cluster.processes()) + 1);
-        cluster.controllers().configure(replicas, random.nextInt(1, replicas + 1));
+        cluster.controllers.configure(replicas, random.nextInt(1, replicas + 1));
     }
 
     private static void clock(SimulatedWorker worker, RandomGenerator random) {
@@ -241,7 +241,7 @@ public final class FaultInjector {
         if (worker.isUp() && mayLose(worker)) {
             worker.crash();
             worker.loseDisk(cluster.newDisk());
-            cluster.nodes().ifPresent(nodes -> nodes.loseControllerDisk(worker));
+            cluster.nodes.ifPresent(nodes -> nodes.loseControllerDisk(worker));
             durability.checkAll();
             later(random, 1_000, 8_000_000, worker::startIfDown);
         }
@@ -252,7 +252,7 @@ public final class FaultInjector {
         if (worker.isUp() && mayLose(worker)) {
             worker.crash();
             if (worker.disk().corrupt(random) && !cluster.hasBug(InjectedBug.HOLE_ANSWERS_FENCE)) {
-                cluster.coverage().record(Coverage.RareEvent.CORRUPTION_DETECTED);
+                cluster.coverage.record(Coverage.RareEvent.CORRUPTION_DETECTED);
                 worker.loseDisk(cluster.newDisk());
             }
             durability.checkAll();
@@ -265,17 +265,17 @@ public final class FaultInjector {
      * can lose data. Sometimes an operator then asks for that quorum, without knowing of the corruption.
      */
     private void corruptStore(SimulatedWorker worker, RandomGenerator random) {
-        boolean replicated = cluster.controllers().committedState().partitions().values().stream()
+        boolean replicated = cluster.controllers.committedState().partitions().values().stream()
                 .allMatch(each -> each.term() > singleCopyTerms.getOrDefault(each.partition(), -1L));
         if (replicated && mayLose(worker)) {
             worker.disk().corruptStore(random);
-            if (cluster.nodes().isEmpty() && random.nextDouble() < SHRINK_PROBABILITY) {
+            if (cluster.nodes.isEmpty() && random.nextDouble() < SHRINK_PROBABILITY) {
                 int replicas = random.nextInt(1, 3);
-                cluster.controllers().configure(replicas, 1);
+                cluster.controllers.configure(replicas, 1);
                 later(random, 2_000_000, 6_000_000, () -> {
                     if (!stopped) {
-                        SimulatedCluster.Topology topology = cluster.topology();
-                        cluster.controllers().configure(topology.replicas(), topology.writeQuorum());
+                        SimulatedCluster.Topology topology = cluster.topology;
+                        cluster.controllers.configure(topology.replicas(), topology.writeQuorum());
                     }
                 });
             }
@@ -283,14 +283,14 @@ public final class FaultInjector {
     }
 
     private boolean isNothingCorrupted() {
-        return cluster.workers().stream()
+        return cluster.workers.stream()
                 .allMatch(worker -> worker.disk().corrupted().isEmpty());
     }
 
     /** A corrupt replica counts as lost until it is repaired. */
     private boolean mayLose(SimulatedWorker worker) {
         return cluster.mayLoseDisk(worker)
-                && cluster.workers().stream()
+                && cluster.workers.stream()
                         .allMatch(other ->
                                 other == worker || other.disk().corrupted().isEmpty());
     }
@@ -343,12 +343,12 @@ public final class FaultInjector {
     }
 
     private SimulatedWorker anyWorker(RandomGenerator random) {
-        List<SimulatedWorker> workers = cluster.workers();
+        List<SimulatedWorker> workers = cluster.workers;
         return workers.get(random.nextInt(workers.size()));
     }
 
     private SimulatedController anyController(RandomGenerator random) {
-        List<SimulatedController> all = cluster.controllers().all();
+        List<SimulatedController> all = cluster.controllers.all();
         return all.get(random.nextInt(all.size()));
     }
 
@@ -358,7 +358,7 @@ public final class FaultInjector {
         operator.stop();
         waiting.clear();
         cluster.network.healAll();
-        cluster.workers().forEach(worker -> {
+        cluster.workers.forEach(worker -> {
             worker.slowDisk(0);
             worker.fullDisk(false);
             worker.clock.wallOffset(0);
@@ -369,8 +369,8 @@ public final class FaultInjector {
                     .forEach(partition -> worker.submit(core -> core.corrupted(partition, worker.now())));
         });
         links.notifyLinksUp();
-        cluster.controllers().all().stream()
-                .filter(controller -> !controller.isUp() && cluster.nodes().isEmpty())
+        cluster.controllers.all().stream()
+                .filter(controller -> !controller.isUp() && cluster.nodes.isEmpty())
                 .forEach(SimulatedController::start);
     }
 }

@@ -43,7 +43,7 @@ public final class GrowthScenario {
         this.cluster = cluster;
         this.nodes = nodes;
         this.check = new GrowthCheck(cluster, nodes);
-        this.random = cluster.time.random();
+        this.random = cluster.time.random;
     }
 
     /** Schedules two joins. With faults, the first may precede the placement of the partitions. */
@@ -71,9 +71,9 @@ public final class GrowthScenario {
     private void crashSoon(GrowthStep step) {
         cluster.time.within(1, MAX_CRASH_DELAY_MICROS, () -> {
             List<SimulatedWorker> victims = switch (random.nextInt(5)) {
-                case 0 -> List.copyOf(cluster.workers());
-                case 1, 2 -> cluster.workers().stream().filter(nodes::isActive).toList();
-                default -> List.of(cluster.time.any(cluster.workers()));
+                case 0 -> List.copyOf(cluster.workers);
+                case 1, 2 -> cluster.workers.stream().filter(nodes::isActive).toList();
+                default -> List.of(cluster.time.any(cluster.workers));
             };
             victims.stream().filter(node -> !isStopped && node.isUp()).forEach(node -> crash(node, step));
         });
@@ -96,7 +96,7 @@ public final class GrowthScenario {
      * @param calls starts some seconds of client calls
      */
     public void finish(Runnable calls) {
-        while (cluster.workers().size() < NODES) {
+        while (cluster.workers.size() < NODES) {
             cluster.addWorker();
         }
         check.awaitGrown();
@@ -117,11 +117,11 @@ public final class GrowthScenario {
 
         calls.run();
         SimulatedWorker leaving = anyVoter();
-        cluster.controllers().drain(leaving.id, true);
+        cluster.controllers.drain(leaving.id, true);
         check.await(leaving.id + " is not drained", () -> check.drained().contains(leaving.id));
     }
 
     private SimulatedWorker anyVoter() {
-        return cluster.time.any(cluster.workers().stream().filter(nodes::votes).toList());
+        return cluster.time.any(cluster.workers.stream().filter(nodes::votes).toList());
     }
 }

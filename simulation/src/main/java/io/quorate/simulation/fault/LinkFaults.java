@@ -46,10 +46,10 @@ public final class LinkFaults {
     private void isolate(SimulatedWorker worker, int from, RandomGenerator random) {
         List<String> others = new ArrayList<>();
         if (from != 1) {
-            cluster.workers().forEach(other -> others.add(other.id));
+            cluster.workers.forEach(other -> others.add(other.id));
         }
         if (from != 2) {
-            cluster.controllers().all().forEach(controller -> others.add(controller.id));
+            cluster.controllers.all().forEach(controller -> others.add(controller.id));
         }
         others.remove(worker.id);
         separate(List.of(worker.id), others, random.nextLong(300_000, 8_000_000));
@@ -59,8 +59,8 @@ public final class LinkFaults {
     void split(RandomGenerator random) {
         List<String> one = new ArrayList<>();
         List<String> other = new ArrayList<>();
-        cluster.workers().forEach(worker -> (random.nextBoolean() ? one : other).add(worker.id));
-        cluster.controllers().all().forEach(controller -> (random.nextBoolean() ? one : other).add(controller.id));
+        cluster.workers.forEach(worker -> (random.nextBoolean() ? one : other).add(worker.id));
+        cluster.controllers.all().forEach(controller -> (random.nextBoolean() ? one : other).add(controller.id));
         separate(one, other, random.nextLong(300_000, 8_000_000));
     }
 
@@ -83,8 +83,8 @@ public final class LinkFaults {
     }
 
     public void notifyLinksUp() {
-        for (SimulatedWorker one : cluster.workers()) {
-            for (SimulatedWorker other : cluster.workers()) {
+        for (SimulatedWorker one : cluster.workers) {
+            for (SimulatedWorker other : cluster.workers) {
                 if (one != other && cluster.network.reaches(one.id, other.id)) {
                     one.submit(core -> core.linkUp(other.id, one.now()));
                 }

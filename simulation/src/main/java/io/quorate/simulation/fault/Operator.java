@@ -43,7 +43,7 @@ public final class Operator {
 
     public Operator(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.controllers = cluster.controllers();
+        this.controllers = cluster.controllers;
     }
 
     /** Drains the worker, and stops it once it is empty. Cancels the drain after a random timeout. */
@@ -56,12 +56,12 @@ public final class Operator {
                 return true;
             }
             if (!controllers.committedState().needs(worker.id)) {
-                cluster.coverage().record(Coverage.RareEvent.DRAIN_DONE);
+                cluster.coverage.record(Coverage.RareEvent.DRAIN_DONE);
                 stop.run();
                 return true;
             }
             if (cluster.time.nanos() > untilNanos) {
-                cluster.coverage().record(Coverage.RareEvent.DRAIN_CANCELLED);
+                cluster.coverage.record(Coverage.RareEvent.DRAIN_CANCELLED);
                 controllers.drain(worker.id, false);
             }
             return false;
@@ -71,7 +71,7 @@ public final class Operator {
     /** Checks that, without faults, a drain that the controller accepts completes in time. */
     public void checkDrainCompletes() {
         ClusterState state = controllers.committedState();
-        SimulatedWorker worker = cluster.workers().stream()
+        SimulatedWorker worker = cluster.workers.stream()
                 .filter(each -> state.needs(each.id))
                 .findFirst()
                 .orElseThrow();
@@ -111,7 +111,7 @@ public final class Operator {
 
     /** Performs a rolling upgrade. Each step waits until the active controller has seen the previous one. */
     void upgrade(RandomGenerator random, Consumer<String> restart) {
-        Releases releases = cluster.releases();
+        Releases releases = cluster.releases;
         List<String> all = releases.older();
         pollUntil(() -> {
             List<String> older = releases.older();
@@ -124,10 +124,10 @@ public final class Operator {
                 String process = candidates.get(random.nextInt(candidates.size()));
                 if (!releases.upgrade(process)) {
                     releases.rollBack(process);
-                    cluster.coverage().record(Coverage.RareEvent.UPGRADE_ROLLED_BACK);
+                    cluster.coverage.record(Coverage.RareEvent.UPGRADE_ROLLED_BACK);
                 } else if (older.size() == 1) {
-                    cluster.coverage().record(Coverage.RareEvent.UPGRADE_DONE);
-                    cluster.coverage().used(Feature.UPGRADE);
+                    cluster.coverage.record(Coverage.RareEvent.UPGRADE_DONE);
+                    cluster.coverage.used(Feature.UPGRADE);
                 }
                 restart.accept(process);
             }
@@ -138,7 +138,7 @@ public final class Operator {
     private boolean seesOlderNodes(ControllerCore core) {
         Map<String, Software> known = new TreeMap<>(core.controllers());
         core.workers(cluster.time.now()).forEach(worker -> known.put(worker.worker(), worker.software()));
-        return cluster.releases().older().stream()
+        return cluster.releases.older().stream()
                 .allMatch(id -> known.containsKey(id) && known.get(id).level() < FeatureLevel.CURRENT);
     }
 
@@ -152,7 +152,7 @@ public final class Operator {
                                     || core.workers(cluster.time.now()).stream()
                                                     .filter(Operator::isUp)
                                                     .count()
-                                            == cluster.workers().size())
+                                            == cluster.workers.size())
                             .ifPresent(plan -> controllers.salvage(plan.gone())));
             return !controllers.isStale();
         });
@@ -167,9 +167,9 @@ public final class Operator {
             drained.forEach(id -> controllers.drain(id, false));
             // A removed worker that returns is drained when it registers, and a paused controller may hold a request.
             return drained.isEmpty()
-                    && (cluster.nodes().isEmpty() || (active().isPresent() && quietPolls.incrementAndGet() > 1))
+                    && (cluster.nodes.isEmpty() || (active().isPresent() && quietPolls.incrementAndGet() > 1))
                     && controllers.committedState().workers().size()
-                            == cluster.workers().size();
+                            == cluster.workers.size();
         });
     }
 

@@ -43,7 +43,7 @@ public final class SettingsCheck {
     }
 
     private void change(int replicas, int writeQuorum) {
-        cluster.controllers().configure(replicas, writeQuorum);
+        cluster.controllers.configure(replicas, writeQuorum);
         cluster.time.runFor(PAUSE_NANOS);
     }
 
@@ -57,7 +57,7 @@ public final class SettingsCheck {
     }
 
     private Optional<PartitionState> behind() {
-        ClusterState committed = cluster.controllers().committedState();
+        ClusterState committed = cluster.controllers.committedState();
         return committed.partitions().values().stream()
                 .filter(each -> !each.established()
                         || !ControllerRules.STANDARD.matchesSettings(each.configuration(), settings()))
@@ -65,6 +65,6 @@ public final class SettingsCheck {
     }
 
     private ClusterSettings settings() {
-        return cluster.controllers().committedState().settings().orElseThrow();
+        return cluster.controllers.committedState().settings().orElseThrow();
     }
 }

@@ -25,7 +25,7 @@ public final class Experiment {
 
     private final Model model;
     private final LabNetwork links;
-    private final RecordingBuilder recording;
+    final RecordingBuilder recording;
     private final LabClient client;
     private final DiskContents disks;
     private String halted = "";
@@ -78,10 +78,6 @@ public final class Experiment {
     /** Returns the simulated cluster, so that tests can compare a recording with it. The prototype has none. */
     public Optional<SimulatedCluster> cluster() {
         return model instanceof QuorateModel quorate ? Optional.of(quorate.cluster) : Optional.empty();
-    }
-
-    RecordingBuilder recording() {
-        return recording;
     }
 
     boolean isIdle() {

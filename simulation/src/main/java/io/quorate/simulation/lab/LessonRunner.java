@@ -20,8 +20,8 @@ final class LessonRunner {
     private static final int READ_EVERY_MILLIS = 160;
 
     private final List<Experiment> both;
-    private final List<Click> clicks = new ArrayList<>();
-    private final List<Stop> stops = new ArrayList<>();
+    final List<Click> clicks = new ArrayList<>();
+    final List<Stop> stops = new ArrayList<>();
     private List<String> assignment;
     private int now;
     private Playback.Detail detail = Playback.Detail.FULL;
@@ -41,16 +41,8 @@ final class LessonRunner {
 
     private List<String> assignRoles() {
         List<String> workers = new ArrayList<>(both.getFirst().placementOrder());
-        workers.add(both.getLast().recording().cluster().leader());
+        workers.add(both.getLast().recording.cluster().leader());
         return workers;
-    }
-
-    List<Click> clicks() {
-        return clicks;
-    }
-
-    List<Stop> stops() {
-        return stops;
     }
 
     Playback.Detail detail() {
@@ -125,7 +117,7 @@ final class LessonRunner {
     }
 
     private static boolean holds(Experiment side, String condition, List<String> arguments) {
-        RecordingBuilder recording = side.recording();
+        RecordingBuilder recording = side.recording;
         RecordedCluster cluster = recording.cluster();
         Supplier<RecordedWorker.ReplicaView> replica =
                 () -> recording.worker(arguments.getFirst()).copy();

@@ -51,7 +51,7 @@ public record Playback(
                 .orElseThrow(() -> new BadLinkException("There is no lesson '" + name.get() + "'."));
         List<Experiment> both = Experiment.pair(link.seed(), lesson.beside());
         LessonRunner played = new LessonRunner(lesson, both);
-        return finished(link, lesson.beside(), both, played.clicks(), played.stops(), played.detail());
+        return finished(link, lesson.beside(), both, played.clicks, played.stops, played.detail());
     }
 
     private static Playback finished(

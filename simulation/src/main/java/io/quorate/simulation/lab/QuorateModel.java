@@ -127,12 +127,12 @@ final class QuorateModel implements Model, Observer {
 
     @Override
     public void runController(boolean isUp) {
-        SimulatedController controller = cluster.controllers().all().getFirst();
+        SimulatedController controller = cluster.controllers.all().getFirst();
         if (isUp) {
             controller.start();
         } else {
             controller.crash();
-            cluster.controllers().failOver();
+            cluster.controllers.failOver();
         }
     }
 

@@ -75,7 +75,7 @@ public final class CacheClients extends DatabaseClient {
 
     /** The highest feature level that a worker has learned. */
     int level() {
-        return cluster.workers().stream()
+        return cluster.workers.stream()
                 .flatMap(worker -> worker.core().stream())
                 .mapToInt(core -> core.level())
                 .max()
@@ -92,7 +92,7 @@ public final class CacheClients extends DatabaseClient {
         CacheKey key = time.any(isOther ? CacheKey.ALL.subList(0, OTHER_KEYS) : CacheKey.ALL);
         boolean isLong = cluster.has(Feature.LONG_REQUESTS) && !faultFree && time.chance(LONG_REQUESTS);
         String token = nextToken();
-        int kind = time.random().nextInt(20);
+        int kind = time.random.nextInt(20);
         if (kind == 0) {
             send(worker, batch(database, parse((key.isHash() ? "HLEN " : "STRLEN ") + key.name()), false), _ -> {});
         } else if (kind == 1) {
@@ -101,12 +101,12 @@ public final class CacheClients extends DatabaseClient {
             String push = "RPUSH history" + (" " + "e".repeat(200)).repeat(4);
             store(worker, write(database, List.of(push, "SET receipt " + token + ":"), isLong), token, faultFree);
         } else if (kind < 5 && !key.isHash()) {
-            String arguments = "0 " + key.name() + " " + CacheKey.value(token, time.random());
+            String arguments = "0 " + key.name() + " " + CacheKey.value(token, time.random);
             store(worker, script(database, SCRIPT, arguments, isLong), token, faultFree);
         } else if (kind < 8 && !key.isHash()) {
             put(worker, database, key, token);
         } else {
-            store(worker, write(database, key.write(token, time.random()), isLong), token, faultFree);
+            store(worker, write(database, key.write(token, time.random), isLong), token, faultFree);
         }
     }
 
@@ -139,14 +139,14 @@ public final class CacheClients extends DatabaseClient {
     private void put(SimulatedWorker worker, Database database, CacheKey key, String token) {
         List<Command> commands = new ArrayList<>(List.of(new Command.Put(
                 key(database, key.name()),
-                text(CacheKey.value(token, time.random())),
+                text(CacheKey.value(token, time.random)),
                 Condition.ALWAYS,
                 key.ttlMillis() == 0 ? Lifetime.FOREVER : new Lifetime.For(key.ttlMillis()))));
         if (cluster.has(Feature.TRANSACTIONS)) {
             // The partition of the first key coordinates.
             commands.add(
                     time.chance(0.5) ? 0 : commands.size(),
-                    new Command.Put(Bytes.utf8("outside-" + time.random().nextInt(3)), text("outside")));
+                    new Command.Put(Bytes.utf8("outside-" + time.random.nextInt(3)), text("outside")));
         }
         request(
                 worker,
@@ -172,7 +172,7 @@ public final class CacheClients extends DatabaseClient {
         if (database.equals(other) || !cluster.has(Feature.SIZE_LIMITS)) {
             throw violation(Invariant.SIZE_STAYS_NEAR_LIMIT, database + " is not full, but refused a write");
         }
-        cluster.coverage().used(Feature.SIZE_LIMITS);
+        cluster.coverage.used(Feature.SIZE_LIMITS);
         cleanUp(worker, database, time.any(CLEANUPS), false);
         cleanUp(worker, database, "PEXPIRE " + time.any(CacheKey.ALL).name() + " 1", false);
     }
@@ -199,7 +199,7 @@ public final class CacheClients extends DatabaseClient {
             return;
         }
         Set<String> committed = new HashSet<>();
-        for (Entry entry : log.entries()) {
+        for (Entry entry : log.entries) {
             for (Change change : entry.changes()) {
                 if (change instanceof Change.Delete(Bytes key)) {
                     log.visible(key, entry.index() - 1, entry.logTimeMillis())
@@ -229,6 +229,6 @@ public final class CacheClients extends DatabaseClient {
             throw violation(
                     Invariant.EVICTION_FOLLOWS_POLICY, "entry %d evicts %s under %s".formatted(index, key, limit));
         }
-        cluster.coverage().used(Feature.SIZE_LIMITS);
+        cluster.coverage.used(Feature.SIZE_LIMITS);
     }
 }

@@ -75,7 +75,7 @@ final class Settling {
     }
 
     private boolean isAccepted(CacheKey key) {
-        List<String> commands = key.write(clients.nextToken(), clients.time.random());
+        List<String> commands = key.write(clients.nextToken(), clients.time.random);
         return !DatabaseClient.isError(clients.await(clients.write(limit.database(), commands, false)), "OOM");
     }
 
@@ -149,7 +149,7 @@ final class Settling {
 
     private Map<Bytes, Stored> contents() {
         Map<Bytes, Stored> contents = new TreeMap<>();
-        for (StateKey key : clients.log.keys()) {
+        for (StateKey key : clients.log.keys) {
             if (Database.of(key.key()).equals(limit.database())) {
                 clients.log
                         .visible(key.key(), clients.log.last())

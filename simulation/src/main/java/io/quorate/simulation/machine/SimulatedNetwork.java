@@ -127,7 +127,7 @@ public final class SimulatedNetwork {
 
     private void deliverLater(String from, String to, Message message) {
         long max = slow.isEmpty() ? 0 : slow.getOrDefault(from + ">" + to, 0L);
-        long micros = lagMicros(from, to) + time.random().nextLong(MIN_DELAY_MICROS, Math.max(max, maxDelayMicros) + 1);
+        long micros = lagMicros(from, to) + time.random.nextLong(MIN_DELAY_MICROS, Math.max(max, maxDelayMicros) + 1);
         Event.Sent sent = new Event.Sent(from, to, message, micros * 1_000);
         time.publish(sent);
         time.after(sent.nanos(), () -> {

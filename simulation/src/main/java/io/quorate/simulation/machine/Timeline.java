@@ -20,7 +20,7 @@ public final class Timeline {
     private static final long START_MILLIS = 1_750_000_000_000L;
 
     private final PriorityQueue<Step> steps = new PriorityQueue<>();
-    private final RandomGenerator random;
+    public final RandomGenerator random;
     private long nowNanos = Now.NANOS_PER_MILLI;
     private long wallOffsetMillis;
     private long lastClockStepNanos;
@@ -31,10 +31,6 @@ public final class Timeline {
 
     public Timeline(long seed) {
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
-    }
-
-    public RandomGenerator random() {
-        return random;
     }
 
     public long nanos() {

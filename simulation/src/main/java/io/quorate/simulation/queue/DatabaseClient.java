@@ -63,7 +63,7 @@ public abstract class DatabaseClient extends FeatureClient {
 
     protected DatabaseClient(SimulatedCluster cluster, ReplicaChecks invariants, double share, Feature... features) {
         super(cluster, share, features);
-        Partitioning partitioning = cluster.topology().partitioning();
+        Partitioning partitioning = cluster.topology.partitioning();
         this.partition = DATABASE.partition(partitioning);
         this.neighbor = Database.ALL.stream()
                 .filter(database -> database.compareTo(DATABASE) > 0 && database.partition(partitioning) == partition)
@@ -202,7 +202,7 @@ public abstract class DatabaseClient extends FeatureClient {
             Optional<Publication.Predecessor> after) {
         return new RedisBatch(
                 log.partition,
-                cluster.topology().partitions(),
+                cluster.topology.partitions(),
                 database,
                 MAX_VALUE_BYTES,
                 writes,

@@ -108,12 +108,12 @@ public final class Jobs {
      */
     void runWithoutFaults() {
         isFaultFree = true;
-        List<SimulatedWorker> workers = clients.cluster.workers();
+        List<SimulatedWorker> workers = clients.cluster.workers;
         List<JobConsumer> waiting = workers.stream().map(JobConsumer::new).toList();
         for (int job = 0; job < JOBS_WITHOUT_FAULTS; job++) {
             push(time.any(workers), false);
         }
-        clients.run(time.random().nextLong(DeliveryTracker.SWEEP_MILLIS, 2 * DeliveryTracker.SWEEP_MILLIS));
+        clients.run(time.random.nextLong(DeliveryTracker.SWEEP_MILLIS, 2 * DeliveryTracker.SWEEP_MILLIS));
         holdLongRequests(DeliveryTracker.SWEEP_MILLIS);
         waiting.getFirst().pop(true);
         clients.run(POLL_MILLIS);
@@ -135,7 +135,7 @@ public final class Jobs {
      * delivery stays pending.
      */
     void awaitEnd() {
-        clients.cluster.workers().forEach(this::startConsumer);
+        clients.cluster.workers.forEach(this::startConsumer);
         boolean mayEvict =
                 clients.cluster.redisConfig().limitOf(database).policy().mayEvict(false);
         Bytes queue = DatabaseClient.key(database, QUEUE);
@@ -212,7 +212,7 @@ public final class Jobs {
         private void ended(DeliveryTracker.Request request, RedisOutcome outcome) {
             tracker.ended(request, outcome, nowMillis());
             if (tracker.redelivered() > 0) {
-                clients.cluster.coverage().used(Feature.REDELIVERY);
+                clients.cluster.coverage.used(Feature.REDELIVERY);
             }
             if (clients.cluster.hasBug(InjectedBug.LEASE_COUNTS_FROM_CLOCK)
                     && DatabaseClient.replyOf(outcome) instanceof Reply.Array(List<Reply> items)

@@ -73,14 +73,14 @@ public final class PartitionRecorder implements Consumer<Event> {
     }
 
     boolean concerns(ClientRequest request) {
-        return request.partition(cluster.topology().partitioning()) == partition;
+        return request.partition(cluster.topology.partitioning()) == partition;
     }
 
     /** Captures the current state, storing only the views that changed. */
     public void capture() {
         RecordedCluster clusterView = views.ofCluster();
         recording.capture(clusterView).ifPresent(before -> narrator.changed(before, clusterView, views.reason()));
-        for (SimulatedWorker worker : cluster.workers()) {
+        for (SimulatedWorker worker : cluster.workers) {
             RecordedWorker view = views.of(worker);
             recording.capture(worker.id, view).ifPresent(before -> narrator.changed(worker.id, before, view));
         }

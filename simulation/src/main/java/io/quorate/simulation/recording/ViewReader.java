@@ -157,7 +157,7 @@ final class ViewReader {
         List<WorkerView> workers =
                 active().map(core -> core.workers(cluster.time.now())).orElse(List.of());
         return new RecordedCluster(
-                cluster.controllers().all().stream().anyMatch(SimulatedController::isUp),
+                cluster.controllers.all().stream().anyMatch(SimulatedController::isUp),
                 active().isPresent(),
                 state.map(PartitionState::term).orElse(0L),
                 state.flatMap(PartitionState::elected)
@@ -192,7 +192,7 @@ final class ViewReader {
 
     /** Returns why the last term started, if the reason certainly refers to this partition. */
     String reason() {
-        return active().filter(_ -> cluster.topology().partitions() == 1).stream()
+        return active().filter(_ -> cluster.topology.partitions() == 1).stream()
                 .flatMap(core -> core.events().reversed().stream())
                 .filter(event -> event.kind() == ClusterEvent.Kind.ELECTION)
                 .map(ClusterEvent::why)
@@ -201,12 +201,12 @@ final class ViewReader {
     }
 
     private Optional<ControllerCore> active() {
-        return cluster.controllers().active().flatMap(SimulatedController::core).filter(ControllerCore::active);
+        return cluster.controllers.active().flatMap(SimulatedController::core).filter(ControllerCore::active);
     }
 
     private Optional<PartitionState> committedState() {
         return active().map(ControllerCore::state)
-                .orElse(cluster.controllers().committedState())
+                .orElse(cluster.controllers.committedState())
                 .partition(partition);
     }
 }

@@ -83,7 +83,7 @@ public final class RestorePoints {
         this.cluster = cluster;
         this.time = cluster.time;
         this.invariants = invariants;
-        this.transactions = transactions.restored();
+        this.transactions = transactions.restored;
         this.redisCheck = redisCheck;
         if (cluster.has(Feature.BACKUPS)) {
             schedule();
@@ -117,7 +117,7 @@ public final class RestorePoints {
             return;
         }
         startedNanos = time.nanos();
-        for (SimulatedController controller : cluster.controllers().all()) {
+        for (SimulatedController controller : cluster.controllers.all()) {
             controller
                     .core()
                     .filter(core -> core.active() && !core.awaitsSalvage() && !controller.isPaused())
@@ -130,7 +130,7 @@ public final class RestorePoints {
     private void send(String controller, RoundId id) {
         rounds.put(id, new Round(transactions.acknowledged(), new TreeMap<>()));
         var round = new BackupMessage.Round(PLAN, 0, id, Map.of(), List.of(), List.of(), true);
-        for (SimulatedWorker worker : cluster.workers()) {
+        for (SimulatedWorker worker : cluster.workers) {
             boolean isLate = !cluster.isFaultFree() && time.chance(LATE);
             time.within(1, isLate ? MAX_LATE_MICROS : MAX_DELAY_MICROS, () -> {
                 if (cluster.network.reaches(controller, worker.id)) {
@@ -139,7 +139,7 @@ public final class RestorePoints {
             });
         }
         if (cluster.isFaultFree()) {
-            List<Long> terms = IntStream.range(0, cluster.topology().partitions())
+            List<Long> terms = IntStream.range(0, cluster.topology.partitions())
                     .mapToObj(invariants::establishedTerm)
                     .toList();
             long nowNanos = time.nanos();
@@ -157,7 +157,7 @@ public final class RestorePoints {
         boolean isSuperseded =
                 !directiveNanos.subSet(beganNanos, beganNanos + MIN_PAUSE_NANOS).isEmpty();
         for (PartitionState state :
-                cluster.controllers().committedState().partitions().values()) {
+                cluster.controllers.committedState().partitions().values()) {
             boolean isExcused = (isSuperseded || state.term() != terms.get(state.partition()))
                     && beganNanos - gapNanos < MAX_GAP_NANOS;
             if (!round.positions().containsKey(state.partition()) && !isExcused) {
@@ -179,7 +179,7 @@ public final class RestorePoints {
         Round round = rounds.get(report.round().id());
         if (round != null) {
             round.positions().put(report.partition(), index);
-            if (round.positions().size() == cluster.topology().partitions()) {
+            if (round.positions().size() == cluster.topology.partitions()) {
                 rounds.remove(report.round().id());
                 restore(round);
             }
@@ -187,7 +187,7 @@ public final class RestorePoints {
     }
 
     private void restore(Round round) {
-        cluster.coverage().used(Feature.BACKUPS);
+        cluster.coverage.used(Feature.BACKUPS);
         OpenTransactions open = new OpenTransactions();
         round.positions()
                 .forEach((partition, index) -> StepChecks.rows(invariants.committed(partition), index)
@@ -196,11 +196,11 @@ public final class RestorePoints {
         round.positions().forEach((partition, index) -> {
             RestoredState state = invariants.restore(partition, index);
             for (Change change : open.unapplied(partition)) {
-                cluster.coverage().record(Coverage.RareEvent.RESTORE_RESOLVED_TRANSACTION);
+                cluster.coverage.record(Coverage.RareEvent.RESTORE_RESOLVED_TRANSACTION);
                 state.apply(change);
             }
             if (state.hasOpenLargeWrite()) {
-                cluster.coverage().record(Coverage.RareEvent.RESTORE_RESOLVED_LARGE_WRITE);
+                cluster.coverage.record(Coverage.RareEvent.RESTORE_RESOLVED_LARGE_WRITE);
             }
             if (!cluster.hasBug(InjectedBug.RESTORE_IGNORES_LARGE_WRITE)) {
                 state.resolveLargeWrite();

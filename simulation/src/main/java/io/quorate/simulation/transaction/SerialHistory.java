@@ -60,7 +60,7 @@ final class SerialHistory {
     SerialHistory(SimulatedCluster cluster, ReplicaChecks invariants) {
         this.cluster = cluster;
         this.invariants = invariants;
-        this.partitioning = cluster.topology().partitioning();
+        this.partitioning = cluster.topology.partitioning();
     }
 
     void sent(TransactionCall call) {
@@ -191,7 +191,7 @@ final class SerialHistory {
                             .formatted(partitioning.of(key), entry.index(), key, text(record)));
         }
         if (record.revision().term() < entry.term()) {
-            cluster.coverage().record(Coverage.RareEvent.TRANSACTION_SURVIVED_FAILOVER);
+            cluster.coverage.record(Coverage.RareEvent.TRANSACTION_SURVIVED_FAILOVER);
         }
     }
 

@@ -53,7 +53,7 @@ public final class StepChecks {
     StepChecks(SimulatedCluster cluster, ReplicaChecks invariants) {
         this.cluster = cluster;
         this.invariants = invariants;
-        this.partitioning = cluster.topology().partitioning();
+        this.partitioning = cluster.topology.partitioning();
     }
 
     void received(Message message) {
@@ -111,7 +111,7 @@ public final class StepChecks {
 
     /** A deadlock would only show as a delay, because an attempt gives up its locks after a while. */
     private void checkOrder(TransactionId id, int awaited) {
-        if (IntStream.range(awaited + 1, cluster.topology().partitions())
+        if (IntStream.range(awaited + 1, cluster.topology.partitions())
                 .boxed()
                 .flatMap(this::rows)
                 .anyMatch(row -> content(row).id().equals(id))) {
@@ -123,7 +123,7 @@ public final class StepChecks {
 
     private void checkRound(SimulatedWorker worker, Effect.ReportCommitPosition answer) {
         if (answer.round().id().isAfter(worker.core().orElseThrow().round())
-                && !cluster.controllers().isStale()
+                && !cluster.controllers.isStale()
                 && worker.inspect(answer.partition())
                         .filter(replica -> replica.leads()
                                 && replica.term() > answer.position().term())

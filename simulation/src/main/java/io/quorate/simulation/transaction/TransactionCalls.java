@@ -69,31 +69,23 @@ public final class TransactionCalls extends FeatureClient {
 
     private final Partitioning partitioning;
     private final SerialHistory history;
-    private final RestoredTransactions restored;
-    private final StepChecks steps;
+    final RestoredTransactions restored;
+    public final StepChecks steps;
     private final List<TransactionCall> rejected = new ArrayList<>();
 
     public TransactionCalls(SimulatedCluster cluster, ReplicaChecks invariants) {
         super(cluster, SHARE, Feature.TRANSACTIONS);
 
-        this.partitioning = cluster.topology().partitioning();
+        this.partitioning = cluster.topology.partitioning();
         this.history = new SerialHistory(cluster, invariants);
         this.restored = new RestoredTransactions(history, partitioning);
         this.steps = new StepChecks(cluster, invariants);
         invariants.onCommitted((entry, partition) -> history.committed(entry, partition)
                 .forEach(call -> {
-                    cluster.coverage().used(Feature.TRANSACTIONS);
+                    cluster.coverage.used(Feature.TRANSACTIONS);
                     steps.checkLocks(call, partition);
                     probe(call);
                 }));
-    }
-
-    public StepChecks steps() {
-        return steps;
-    }
-
-    RestoredTransactions restored() {
-        return restored;
     }
 
     /** Also sends a step to the deposed leaders of its partition, as a worker with a stale map would. */
@@ -119,7 +111,7 @@ public final class TransactionCalls extends FeatureClient {
     }
 
     private void misdirect(SimulatedWorker from, ClientRequest.Step step, long term) {
-        for (SimulatedWorker deposed : cluster.workers()) {
+        for (SimulatedWorker deposed : cluster.workers) {
             if (deposed != from && leadsBefore(deposed, step.partition(), term)) {
                 var request = new ForwardedRequest(
                         cluster.requests.nextId(), step.partition(), TIMEOUT_NANOS / Now.NANOS_PER_MILLI, 0, step);
@@ -137,7 +129,7 @@ public final class TransactionCalls extends FeatureClient {
     /** Starts some calls within a few milliseconds, at any workers. */
     @Override
     public void operate(SimulatedWorker any, boolean faultFree) {
-        for (int left = time.random().nextInt(MAX_BURST); left >= 0; left--) {
+        for (int left = time.random.nextInt(MAX_BURST); left >= 0; left--) {
             soon(worker -> {
                 if (time.chance(LISTINGS)) {
                     list(worker, faultFree);
@@ -146,7 +138,7 @@ public final class TransactionCalls extends FeatureClient {
                 // An upgrade may end without the feature level of long keys.
                 boolean mayUseLongKey = cluster.has(Feature.LONG_KEYS) && !(faultFree && cluster.has(Feature.UPGRADE));
                 var call = TransactionCall.random(
-                        "transaction-" + cluster.requests.nextId(), mayUseLongKey, time.random());
+                        "transaction-" + cluster.requests.nextId(), mayUseLongKey, time.random);
                 history.sent(call);
                 send(worker, new Sent(call, history.now(), 1, faultFree));
             });
@@ -179,7 +171,7 @@ public final class TransactionCalls extends FeatureClient {
 
     private void send(SimulatedWorker worker, Sent sent) {
         TransactionCall call = sent.call();
-        int form = sent.attempt() > 1 ? 0 : time.random().nextInt(3);
+        int form = sent.attempt() > 1 ? 0 : time.random.nextInt(3);
         if (sent.attempt() == 1 && mayBeLong(call) && time.chance(LONG_REQUESTS)) {
             execute(worker, sent, call.longRequest());
         } else if (!call.writes() && call.keys().size() == 1 && form < 2) {
@@ -308,15 +300,15 @@ public final class TransactionCalls extends FeatureClient {
     private void changeOtherKeys(SimulatedWorker worker) {
         List<Arguments> commands = new ArrayList<>();
         for (int left = 2; left > 0; left--) {
-            Bytes key = Bytes.utf8("ledger-" + time.random().nextInt(4));
+            Bytes key = Bytes.utf8("ledger-" + time.random.nextInt(4));
             commands.add(
-                    switch (time.random().nextInt(6)) {
+                    switch (time.random.nextInt(6)) {
                         case 0 -> TransactionCall.command("DEL", key);
                         case 1 ->
                             TransactionCall.command(
                                     "PEXPIRE",
                                     key,
-                                    Bytes.utf8(Integer.toString(time.random().nextInt(1, 200))));
+                                    Bytes.utf8(Integer.toString(time.random.nextInt(1, 200))));
                         case 2 -> TransactionCall.command("LPOP", key);
                         default ->
                             TransactionCall.command(
@@ -370,7 +362,7 @@ public final class TransactionCalls extends FeatureClient {
 
     /** Single-key writes are not paused, so a page is no snapshot. It must not show a key from before a call that it shows. */
     private void listed(List<KeyedRecord> records, int start) {
-        cluster.coverage().record(Coverage.RareEvent.PAGE_LISTED);
+        cluster.coverage.record(Coverage.RareEvent.PAGE_LISTED);
         Map<Bytes, String> page = new TreeMap<>();
         records.forEach(each -> page.put(each.key(), SerialHistory.text(each.record())));
         for (Bytes key : TransactionCall.KEYS) {

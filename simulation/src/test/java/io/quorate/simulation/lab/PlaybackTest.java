@@ -223,7 +223,7 @@ class PlaybackTest {
     void aFullRecordingEndsTheRunWithAMessage() {
         Experiment experiment = Experiment.ofQuorate(1, Optional.empty());
         for (int event = 1; event < RecordingBuilder.MAX_EVENTS - 100; event++) {
-            experiment.recording().watched("");
+            experiment.recording.watched("");
         }
 
         experiment.runUntil(RecordingBuilder.MAX_MILLIS);

@@ -77,7 +77,7 @@ final class CollectionSteps {
         String type = TYPES.get(random.nextInt(TYPES.size()));
         String key = prefix + type;
         String old = prefix + "old-" + type;
-        switch (model.keys().containsKey(key) ? random.nextInt(30) : -1) {
+        switch (model.keys.containsKey(key) ? random.nextInt(30) : -1) {
             case 0 -> send("DEL", key);
             case 1 -> send("RENAME", key, old);
             case 2 -> send("COPY", key, old, "REPLACE");
@@ -87,7 +87,7 @@ final class CollectionSteps {
                 String expiring = prefix + EXPIRING + type;
                 send("RENAME", key, expiring);
                 send("PEXPIRE", expiring, Integer.toString(random.nextInt(1, 3_000)));
-                model.keys().remove(expiring);
+                model.keys.remove(expiring);
             }
             case 6, 7, 8, 9, 10, 11, 12, 13 -> repeat(() -> remove(key));
             default -> repeat(() -> add(type));
@@ -116,7 +116,7 @@ final class CollectionSteps {
 
     /** Leaves one element, so that the key stays. */
     private void remove(String key) {
-        Stored stored = Objects.requireNonNull(model.keys().get(key));
+        Stored stored = Objects.requireNonNull(model.keys.get(key));
         if (stored.elements().size() > 1) {
             String element =
                     stored.elements().get(random.nextInt(stored.elements().size()));
@@ -146,7 +146,7 @@ final class CollectionSteps {
     /** Returns the state of each key, by its name without the prefix. */
     Map<String, KeyState> state() {
         Map<String, KeyState> state = new TreeMap<>();
-        model.keys()
+        model.keys
                 .forEach((key, stored) -> state.put(
                         key.substring(prefix.length()), KeyState.of(key, texts(stored), stored.expiresMillis())));
         return state;

@@ -24,7 +24,7 @@ public final class RestoreScheduler {
 
     private record Report(Set<Integer> done, String problem, long receivedNanos) {}
 
-    private final Restore restore;
+    public final Restore restore;
     private final ClusterState state;
     private final Report noReport;
     private final Map<Member, Report> reports = new TreeMap<>();
@@ -33,10 +33,6 @@ public final class RestoreScheduler {
         this.restore = restore;
         this.state = state;
         this.noReport = new Report(new TreeSet<>(), "", now.monotonicNanos());
-    }
-
-    public Restore restore() {
-        return restore;
     }
 
     /** Returns each member's remaining work. */

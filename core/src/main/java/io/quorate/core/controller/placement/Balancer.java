@@ -52,7 +52,7 @@ public final class Balancer {
     private final IntFunction<PartitionTracker> trackers;
     private final int maxConcurrentMoves;
     private final ReplicaBalancer replicas;
-    private final BusyPartitions busy;
+    public final BusyPartitions busy;
     private final long intervalMillis;
     private long lastRunNanos;
     private boolean runsSoon = true;
@@ -69,10 +69,6 @@ public final class Balancer {
         this.intervalMillis = settings.checkIntervalMillis();
         this.lastRunNanos = now.monotonicNanos();
         this.replicas = new ReplicaBalancer(replacement, trackers, maxConcurrentMoves);
-    }
-
-    public BusyPartitions busy() {
-        return busy;
     }
 
     public void measureLoad(Now now) {

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A leader's term, its configuration and the {@link Progress} of each peer; {@code ProgressTracker} in etcd's raft. */
 public final class LeaderTerm {
-    private final Replica replica;
-    private final long number;
-    private final Configuration configuration;
-
+    public final long number;
+    public final Configuration configuration;
     /** The voting members, except the leader. */
-    private final List<Progress> members;
+    public final List<Progress> members;
+    private final Replica replica;
+
 
     private final Map<Member, Progress> learners = new LinkedHashMap<>();
     /** What {@link #acknowledged} and {@link #grantedNanos} return, until the next call of either. */
@@ -30,25 +30,13 @@ public final class LeaderTerm {
         this.replica = replica;
         this.number = number;
         this.configuration = configuration;
-        long first = replica.log().last().index() + 1;
+        long first = replica.log.last().index() + 1;
         this.members = configuration.members().stream()
                 .filter(member -> !member.equals(self))
                 .map(member -> new Progress(member, false, first))
                 .toList();
         this.peers = members;
         this.scratch = new long[members.size()];
-    }
-
-    public long number() {
-        return number;
-    }
-
-    public Configuration configuration() {
-        return configuration;
-    }
-
-    public List<Progress> members() {
-        return members;
     }
 
     public List<Progress> peers() {
@@ -72,7 +60,7 @@ public final class LeaderTerm {
         for (Member member : next) {
             if (!configuration.contains(member) && !learners.containsKey(member)) {
                 Progress progress =
-                        new Progress(member, true, replica.log().last().index() + 1);
+                        new Progress(member, true, replica.log.last().index() + 1);
                 progress.probeFrom(progress.next);
                 learners.put(member, progress);
                 removed.addAll(markReplacedDisks(member));
@@ -107,7 +95,7 @@ public final class LeaderTerm {
 
     /** How many members, including the leader, have everything up to the index on disk. */
     public int acknowledgements(long index) {
-        int count = replica.log().durableIndex() >= index ? 1 : 0;
+        int count = replica.log.durableIndex() >= index ? 1 : 0;
         for (Progress progress : members) {
             count += !progress.diskReplaced && progress.match >= index ? 1 : 0;
         }

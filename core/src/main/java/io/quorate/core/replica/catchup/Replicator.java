@@ -90,13 +90,13 @@ public final class Replicator implements LeaderComponent {
      */
     public void replicate(boolean isUrgent) {
         if (isUrgent) {
-            urgentIndex = replica.log().last().index();
+            urgentIndex = replica.log.last().index();
         }
         term.peers().forEach(this::sendNew);
     }
 
     private void sendNew(Progress progress) {
-        long last = replica.log().last().index();
+        long last = replica.log.last().index();
         if (progress.diskReplaced) {
             return;
         }
@@ -121,14 +121,14 @@ public final class Replicator implements LeaderComponent {
                 && context.nanos() < progress.deferredUntilNanos
                 && progress.next > urgentIndex
                 && term.commitsWithout(progress, context.nanos())
-                && replica.log().bytesAfter(progress.next - 1)
+                && replica.log.bytesAfter(progress.next - 1)
                         < Math.min(context.settings.retainedBytes(), context.settings.inFlightBytes())
                                 / DEFERRED_BYTES_DIVISOR;
     }
 
     private boolean windowIsOpen(Progress progress) {
         long acknowledged = progress.acknowledged();
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         return progress.next - 1 - acknowledged < MAX_IN_FLIGHT
                 && log.bytesAfter(acknowledged) - log.bytesAfter(progress.next - 1)
                         < progress.windowBytes(context.settings);
@@ -136,7 +136,7 @@ public final class Replicator implements LeaderComponent {
 
     /** Sends one append from the next index; returns false if a snapshot is needed instead. */
     private boolean sendOne(Progress progress) {
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         if (progress.next <= log.base().index()) {
             sendSnapshot(progress, false);
             return false;
@@ -150,7 +150,7 @@ public final class Replicator implements LeaderComponent {
     }
 
     private void send(Progress progress, List<Entry> entries) {
-        LogPosition previous = new LogPosition(replica.log().termAt(progress.next - 1), progress.next - 1);
+        LogPosition previous = new LogPosition(replica.log.termAt(progress.next - 1), progress.next - 1);
         Invariants.check(previous.term() >= 0, "the entry before an append is not in the log");
         progress.sent(context.nanos());
         progress.sentCommit = replica.commitIndex();
@@ -161,12 +161,12 @@ public final class Replicator implements LeaderComponent {
                 progress.member.worker(),
                 new Replication.Append(
                         replica.partition,
-                        term.number(),
+                        term.number,
                         context.self,
                         previous,
                         replica.commitIndex(),
                         entries,
-                        replica.clock().next())));
+                        replica.clock.next())));
     }
 
     public void appended(Progress progress, Replication.Appended reply) {
@@ -195,7 +195,7 @@ public final class Replicator implements LeaderComponent {
     private void reportProgress(Progress progress, long index) {
         boolean first = progress.match < 0;
         boolean complete =
-                index > progress.match && index >= replica.log().last().index();
+                index > progress.match && index >= replica.log.last().index();
         if (first) {
             context.reports.changed(replica.partition);
         } else if (complete) {
@@ -223,7 +223,7 @@ public final class Replicator implements LeaderComponent {
 
     /** Replaces a peer's state with a snapshot, restarting a repair in progress. */
     public void repair(Progress progress) {
-        if (progress.snapshot != null && progress.snapshot.isForced()) {
+        if (progress.snapshot != null && progress.snapshot.forced) {
             release(progress);
         }
         if (progress.snapshot == null) {
@@ -234,7 +234,7 @@ public final class Replicator implements LeaderComponent {
     /** Starts a snapshot transfer, or schedules a retry if the worker's transfer budget is exhausted. */
     void sendSnapshot(Progress progress, boolean forced) {
         release(progress);
-        if (retention.pin(progress, replica.table().applied().index())) {
+        if (retention.pin(progress, replica.table.applied().index())) {
             progress.mode = Progress.Mode.SNAPSHOT;
             progress.snapshot = new SnapshotSender(replica, context, progress, forced);
             progress.snapshot.open();
@@ -248,7 +248,7 @@ public final class Replicator implements LeaderComponent {
     public void chunkRead(long transfer, Bytes chunk, boolean last, long estimatedBytes) {
         for (Progress progress : term.peers()) {
             SnapshotSender sender = progress.snapshot;
-            if (sender != null && sender.transfer() == transfer) {
+            if (sender != null && sender.transfer == transfer) {
                 sender.chunkRead(chunk, last, estimatedBytes);
                 context.reports.changed(replica.partition);
             }
@@ -257,7 +257,7 @@ public final class Replicator implements LeaderComponent {
 
     public void chunkAcknowledged(Progress progress, Replication.SnapshotAck reply) {
         SnapshotSender sender = progress.snapshot;
-        if (sender == null || sender.transfer() != reply.transfer()) {
+        if (sender == null || sender.transfer != reply.transfer()) {
             return;
         }
         progress.replied(context.nanos());
@@ -267,7 +267,7 @@ public final class Replicator implements LeaderComponent {
             progress.probeFrom(progress.next);
             context.wakeBy(context.nanos());
         } else {
-            sender.acknowledged(reply.sequence(), term.members());
+            sender.acknowledged(reply.sequence(), term.members);
         }
     }
 
@@ -316,7 +316,7 @@ public final class Replicator implements LeaderComponent {
         } else {
             context.wakeBy(commitUpdateAtNanos);
         }
-        long last = replica.log().last().index();
+        long last = replica.log.last().index();
         for (Progress progress : term.peers()) {
             if (progress.diskReplaced) {
                 continue;
@@ -347,7 +347,7 @@ public final class Replicator implements LeaderComponent {
 
     /** Sends the commit index, or a snapshot if the peer needs trimmed entries. */
     private void sendEmpty(Progress progress) {
-        if (progress.next <= replica.log().base().index()) {
+        if (progress.next <= replica.log.base().index()) {
             sendSnapshot(progress, false);
         } else {
             send(progress, List.of());
@@ -363,7 +363,7 @@ public final class Replicator implements LeaderComponent {
 
     /** Aborts the peer's transfer. A repair restarts at once; any other transfer restarts after the next probe. */
     void abortTransfer(Progress progress) {
-        boolean repairs = progress.snapshot != null && progress.snapshot.isForced();
+        boolean repairs = progress.snapshot != null && progress.snapshot.forced;
         boolean sends = progress.snapshot != null;
         release(progress);
         if (repairs) {

@@ -51,10 +51,10 @@ public final class Retention {
     /** Whether trimming would discard entries that a responsive peer still needs. */
     private boolean lags(Progress progress) {
         long match = progress.match;
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         return progress.pin == null
                 && match >= log.base().index()
-                && match < replica.table().applied().index()
+                && match < replica.table.applied().index()
                 && log.bytesAfter(match) > context.settings.retainedBytes()
                 && isResponsive(progress);
     }
@@ -73,7 +73,7 @@ public final class Retention {
 
     /** Releases the peer's pin if its match index is near the end of the log. */
     void caughtUp(Progress progress) {
-        boolean near = replica.log().bytesAfter(progress.match) <= context.settings.retainedBytes();
+        boolean near = replica.log.bytesAfter(progress.match) <= context.settings.retainedBytes();
         if (progress.pin != null && progress.snapshot == null && near) {
             unpin(progress);
             progress.nextPinBytes = 0;
@@ -87,12 +87,12 @@ public final class Retention {
      */
     boolean trim(long storedBytes) {
         this.storedBytes = storedBytes;
-        long bytes = replica.log().bytes();
+        long bytes = replica.log.bytes();
         if (bytes <= memory.retainedBytes()) {
             return false;
         }
         if (bytes <= Math.min(storedBytes / STORED_DIVISOR, context.settings.transferBytes() / 4 * 3)) {
-            replica.log().trim(Math.min(unneededIndex(), allMembersIndex()), memory.retainedBytes());
+            replica.log.trim(Math.min(unneededIndex(), allMembersIndex()), memory.retainedBytes());
             return false;
         }
         trimTo(memory.retainedBytes());
@@ -101,7 +101,7 @@ public final class Retention {
 
     /** Returns the index that every member has, except for those that need a snapshot anyway. */
     private long allMembersIndex() {
-        long base = replica.log().base().index();
+        long base = replica.log.base().index();
         long index = Long.MAX_VALUE;
         for (Progress progress : term.peers()) {
             if (!progress.learner && !progress.diskReplaced && progress.acknowledged() >= base) {
@@ -113,9 +113,9 @@ public final class Retention {
 
     /** Trims to the per-partition limit, except for pinned entries, even if a peer still needs more. */
     private void trimToLimit() {
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         long retained = context.settings.retainedBytes();
-        long last = replica.table().applied().index();
+        long last = replica.table.applied().index();
         if (log.bytes() <= retained) {
             return;
         }
@@ -134,7 +134,7 @@ public final class Retention {
     /** Whether the pin has room for what its peer needs, after borrowing if necessary. */
     private boolean holds(Progress progress, Pin pin) {
         long excess =
-                replica.log().bytesAfter(neededAfter(progress, pin)) - context.settings.retainedBytes() - pin.bytes();
+                replica.log.bytesAfter(neededAfter(progress, pin)) - context.settings.retainedBytes() - pin.bytes();
         if (progress.snapshot != null) {
             snapshotBytes = Math.max(snapshotBytes, progress.snapshot.totalBytes());
         }
@@ -151,7 +151,7 @@ public final class Retention {
     /** Whether pinned entries were trimmed; if so, doubles the size of the next pin. */
     boolean pinOverflowed(Progress progress) {
         Pin pin = progress.pin;
-        if (pin == null || neededAfter(progress, pin) >= replica.log().base().index()) {
+        if (pin == null || neededAfter(progress, pin) >= replica.log.base().index()) {
             return false;
         }
         memory.abortedSnapshots += progress.snapshot == null ? 0 : 1;
@@ -162,13 +162,13 @@ public final class Retention {
     /** Discards the entries that every responsive peer has, except for the last {@code retainedBytes}. */
     void trimTo(long retainedBytes) {
         trimToLimit();
-        replica.log().trim(unneededIndex(), retainedBytes);
+        replica.log.trim(unneededIndex(), retainedBytes);
     }
 
     private long unneededIndex() {
-        long last = replica.table().applied().index();
+        long last = replica.table.applied().index();
         for (Progress progress : term.peers()) {
-            boolean follows = progress.match >= replica.log().base().index() && isResponsive(progress);
+            boolean follows = progress.match >= replica.log.base().index() && isResponsive(progress);
             if (progress.pin != null) {
                 last = Math.min(last, neededAfter(progress, progress.pin));
             } else if (follows) {

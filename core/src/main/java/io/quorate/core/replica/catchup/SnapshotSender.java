@@ -36,9 +36,9 @@ public final class SnapshotSender {
     private final Replica replica;
     private final WorkerContext context;
     private final Progress progress;
-    private final long transfer;
+    final long transfer;
     private final ReplicaMeta state;
-    private final boolean forced;
+    final boolean forced;
     private Replication.@Nullable SnapshotChunk current;
     /** Whether the next chunk is being read, or will be after a pause. Guards against duplicate acknowledgements. */
     private boolean reading;
@@ -63,14 +63,6 @@ public final class SnapshotSender {
         this.state = replica.meta();
     }
 
-    long transfer() {
-        return transfer;
-    }
-
-    boolean isForced() {
-        return forced;
-    }
-
     /**
      * Whether a log acknowledgement completes the transfer. A peer under repair also acknowledges its old log, so all
      * chunks must have been sent first.
@@ -83,7 +75,7 @@ public final class SnapshotSender {
     void open() {
         readNanos = context.nanos();
         replica.flush();
-        replica.store().submit(new Effect.OpenSnapshot(replica.partition, transfer));
+        replica.store.submit(new Effect.OpenSnapshot(replica.partition, transfer));
     }
 
     void chunkRead(Bytes chunk, boolean last, long estimatedBytes) {
@@ -149,7 +141,7 @@ public final class SnapshotSender {
         return progress.learner
                 && members.size() + 1 >= context.map().replicas()
                 && pin != null
-                && replica.log().bytesAfter(pin.after()) < (pin.bytes() + earnedBytes) / PIN_DIVISOR
+                && replica.log.bytesAfter(pin.after()) < (pin.bytes() + earnedBytes) / PIN_DIVISOR
                 && context.nanos() - percentChangedNanos < MAX_NANOS_PER_PERCENT
                 && !members.isEmpty()
                 && members.stream()
@@ -166,12 +158,12 @@ public final class SnapshotSender {
             paused = false;
             readNanos = context.nanos();
             progress.sent(context.nanos());
-            replica.store().submit(new Effect.ReadChunk(replica.partition, transfer));
+            replica.store.submit(new Effect.ReadChunk(replica.partition, transfer));
         }
     }
 
     void close() {
-        replica.store().submit(new Effect.CloseSnapshot(replica.partition, transfer));
+        replica.store.submit(new Effect.CloseSnapshot(replica.partition, transfer));
     }
 
     /** Returns the estimated size, which is at least what has been sent. */

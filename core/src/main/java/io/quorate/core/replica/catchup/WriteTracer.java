@@ -63,7 +63,7 @@ public final class WriteTracer {
             if (trace.isWithin(firstIndex, firstIndex + count) && trace.sending(progress.member, context.nanos())) {
                 context.emit(new Effect.SendRequest(
                         progress.member.worker(),
-                        new Replication.Trace(replica.partition, term.number(), context.self, trace.index())));
+                        new Replication.Trace(replica.partition, term.number, context.self, trace.index())));
             }
         }
     }
@@ -95,7 +95,7 @@ public final class WriteTracer {
             respondToComplete();
         } else {
             traces.remove(origin);
-            replica.responder().written(origin, outcome);
+            replica.responder.written(origin, outcome);
         }
     }
 
@@ -109,7 +109,7 @@ public final class WriteTracer {
         List.copyOf(traces.keySet()).forEach(origin -> {
             WriteTrace trace = traces.remove(origin);
             if (trace != null) {
-                trace.outcome().ifPresent(applied -> replica.responder().written(origin, applied));
+                trace.outcome().ifPresent(applied -> replica.responder.written(origin, applied));
             }
         });
     }
@@ -121,7 +121,7 @@ public final class WriteTracer {
     private void respondToComplete() {
         List<Origin> complete = new ArrayList<>();
         traces.forEach((origin, trace) -> {
-            if (trace.isComplete(term.configuration()) || trace.respondByNanos() <= context.nanos()) {
+            if (trace.isComplete(term.configuration) || trace.respondByNanos() <= context.nanos()) {
                 complete.add(origin);
             } else {
                 context.wakeBy(trace.respondByNanos());
@@ -131,8 +131,8 @@ public final class WriteTracer {
             WriteTrace trace = traces.remove(origin);
             if (trace != null) {
                 Explanation explanation =
-                        trace.explanation(replica.partition, context.self, term.configuration(), context.nanos());
-                trace.outcome().ifPresent(applied -> replica.responder().written(origin, applied.with(explanation)));
+                        trace.explanation(replica.partition, context.self, term.configuration, context.nanos());
+                trace.outcome().ifPresent(applied -> replica.responder.written(origin, applied.with(explanation)));
             }
         }
     }

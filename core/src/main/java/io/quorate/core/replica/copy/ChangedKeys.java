@@ -63,9 +63,9 @@ public final class ChangedKeys implements LeaderComponent {
      * of the keys is a null if any may have changed.
      */
     public Reply after(Database database, Revision position) {
-        Revision end = replica.table().applied().revision();
+        Revision end = replica.table.applied().revision();
         start(end.index());
-        long term = replica.log().termAt(position.index());
+        long term = replica.log.termAt(position.index());
         if (position.index() < Math.max(1, context.rules.enforces(Rule.CHANGED_KEYS_REPORT_GAP) ? floor : 0)
                 || position.index() > end.index()
                 || position.term() != (term < 0 ? end.term() : term)) {
@@ -97,9 +97,9 @@ public final class ChangedKeys implements LeaderComponent {
         context.wakeBy(endNanos);
         if (floor == OFF) {
             memory.changeTrackers++;
-            floor = replica.log().base().index();
+            floor = replica.log.base().index();
             LongStream.rangeClosed(floor + 1, appliedIndex)
-                    .forEach(index -> applied(replica.log().entryAt(index)));
+                    .forEach(index -> applied(replica.log.entryAt(index)));
         }
     }
 

@@ -74,7 +74,7 @@ public final class PinnedSnapshots implements LeaderComponent {
             close(Collections.min(snapshots.values(), Comparator.comparingLong(each -> each.endNanos)));
         }
         Snapshot snapshot = new Snapshot(
-                prefix, replica.log().entryAt(replica.log().last().index()), idleMillis * Now.NANOS_PER_MILLI);
+                prefix, replica.log.entryAt(replica.log.last().index()), idleMillis * Now.NANOS_PER_MILLI);
         snapshots.put(id, snapshot);
         advance(snapshot);
     }
@@ -86,7 +86,7 @@ public final class PinnedSnapshots implements LeaderComponent {
         for (Snapshot each : snapshots.values()) {
             if (each.index == entry.index()) {
                 replica.flush();
-                replica.store().submit(new Effect.RunTask(replica.partition, each.task));
+                replica.store.submit(new Effect.RunTask(replica.partition, each.task));
             }
         }
     }
@@ -117,7 +117,7 @@ public final class PinnedSnapshots implements LeaderComponent {
             snapshot.progressNanos = context.nanos() + PROGRESS_NANOS;
             context.wakeBy(snapshot.progressNanos);
             snapshot.task.prepare(next.input());
-            replica.store().submit(new Effect.RunTask(replica.partition, snapshot.task));
+            replica.store.submit(new Effect.RunTask(replica.partition, snapshot.task));
         }
     }
 
@@ -140,7 +140,7 @@ public final class PinnedSnapshots implements LeaderComponent {
 
     private void close(Snapshot snapshot) {
         snapshots.values().remove(snapshot);
-        replica.store().submit(new Effect.ReleaseTask(replica.partition, snapshot.task));
+        replica.store.submit(new Effect.ReleaseTask(replica.partition, snapshot.task));
         if (snapshot.running != null) {
             snapshot.running.accept(Optional.empty());
         }

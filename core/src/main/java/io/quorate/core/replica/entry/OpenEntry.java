@@ -50,7 +50,7 @@ public final class OpenEntry {
     private final long term;
     private final LogClock clock;
     private final UncommittedTail tail = new UncommittedTail();
-    private final List<Change> changes = new ArrayList<>();
+    public final List<Change> changes = new ArrayList<>();
     private int bytes;
 
     /** The positions in the open entry of the changes to keys, pages and rows that later ones may replace. */
@@ -65,7 +65,7 @@ public final class OpenEntry {
     private Consumer<Change> listener = _ -> {};
     private boolean mayHavePages;
     private long createdIds;
-    private final Removals removals;
+    public final Removals removals;
     private long logTimeMillis;
     private ClockOffset offset = ClockOffset.NONE;
     private @Nullable Evaluation evaluation;
@@ -77,22 +77,22 @@ public final class OpenEntry {
         this.context = context;
         this.term = term;
         this.removals = new Removals(term);
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         Optional<Entry> last =
                 Optional.of(log.last().index()).filter(log::holds).map(log::entryAt);
         this.closedMillis =
-                last.map(Entry::logTimeMillis).orElse(replica.table().logTimeMillis());
-        this.closedOffset = last.map(Entry::clockOffset).orElse(replica.table().clockOffset());
-        this.clock = replica.clock();
+                last.map(Entry::logTimeMillis).orElse(replica.table.logTimeMillis());
+        this.closedOffset = last.map(Entry::clockOffset).orElse(replica.table.clockOffset());
+        this.clock = replica.clock;
         clock.lead(term, log.last().term(), closedMillis, closedOffset);
-        for (long index = replica.table().applied().index() + 1;
+        for (long index = replica.table.applied().index() + 1;
                 index <= log.last().index();
                 index++) {
             Entry entry = log.entryAt(index);
             entry.changes().forEach(change -> tail.add(entry.index(), change));
             mayHavePages |= entry.changes().stream().anyMatch(Change.PutPage.class::isInstance);
         }
-        mayHavePages |= replica.table().hasAppliedPages() || context.redis().storesPages(replica.partition);
+        mayHavePages |= replica.table.hasAppliedPages() || context.redis().storesPages(replica.partition);
     }
 
     /** Sets the listener for changes. It must not change the entry. */
@@ -102,7 +102,7 @@ public final class OpenEntry {
 
     /** Returns the index of the open entry. */
     public long index() {
-        return replica.log().last().index() + 1;
+        return replica.log.last().index() + 1;
     }
 
     /** Returns the revision of the open entry. */
@@ -115,7 +115,7 @@ public final class OpenEntry {
         Lookup uncommitted = context.rules.enforces(Rule.CONDITIONS_SEE_UNCOMMITTED)
                 ? tail.lookup(space, key)
                 : Lookup.NotInMemory.NOT_IN_MEMORY;
-        return uncommitted instanceof Lookup.NotInMemory ? replica.table().lookup(space, key) : uncommitted;
+        return uncommitted instanceof Lookup.NotInMemory ? replica.table.lookup(space, key) : uncommitted;
     }
 
     /** Whether the key's latest version is in an uncommitted entry or in the open one. */
@@ -143,10 +143,6 @@ public final class OpenEntry {
     /** Whether a key may own pages. A write must then read the record that it replaces, so that it can drop them. */
     public boolean mayHavePages() {
         return mayHavePages;
-    }
-
-    public Removals removals() {
-        return removals;
     }
 
     /** See {@link Removals#watch}. */
@@ -215,10 +211,6 @@ public final class OpenEntry {
         }
     }
 
-    public List<Change> openChanges() {
-        return changes;
-    }
-
     /** Whether the open entry stays within its usual size with that many more changes and bytes. */
     public boolean hasRoomFor(int moreChanges, long moreBytes) {
         return changes.size() + moreChanges < MAX_CHANGES && bytes + moreBytes <= MAX_BYTES;
@@ -226,7 +218,7 @@ public final class OpenEntry {
 
     /** Returns the number of idempotency keys and sessions, including uncommitted ones. */
     public int idempotencyRecords() {
-        return replica.table().idempotencyRecords() + tail.idempotencyRecords();
+        return replica.table.idempotencyRecords() + tail.idempotencyRecords();
     }
 
     public void applied(Entry entry) {
@@ -365,7 +357,7 @@ public final class OpenEntry {
         if (changes.isEmpty()) {
             return;
         }
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         Entry entry =
                 new Entry(term, index(), log.last().term(), logTimeMillis, offset, replica.commitIndex(), changes);
         log.append(entry, replica.persist(new LogRecord.EntryWritten(replica.partition, entry)));

@@ -72,7 +72,7 @@ public final class LongEvaluation implements LongTask {
     MemoryRange unflushed;
     private final RedisBatch request;
     private final long partBytes;
-    private final OwnQueries queries = new OwnQueries();
+    public final OwnQueries queries = new OwnQueries();
     private boolean awaitsIndexes;
     private boolean hasSnapshot;
     private Optional<Result> result = Optional.empty();
@@ -104,10 +104,6 @@ public final class LongEvaluation implements LongTask {
     /** Makes the first run only take the snapshot. The second follows once the {@link #queries} have their indexes. */
     public void awaitIndexes() {
         awaitsIndexes = true;
-    }
-
-    public OwnQueries queries() {
-        return queries;
     }
 
     /** False after a run if the store was unreadable. */
@@ -166,7 +162,7 @@ public final class LongEvaluation implements LongTask {
         }
         footprint.complete(done.changes().usedKeys());
         Set<Database> databases = done.changes().databases(request.database());
-        PartWriter parts = new PartWriter(start, partBytes, budget, view.createdIds());
+        PartWriter parts = new PartWriter(start, partBytes, budget, view.createdIds);
         parts.addAll(done.changes(), view, request);
         if (!parts.isEmpty()) {
             RedisBatch.Attempt attempt = request.attempt().get();

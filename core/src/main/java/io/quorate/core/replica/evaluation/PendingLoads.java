@@ -46,7 +46,7 @@ public final class PendingLoads implements LeaderComponent {
         List<Waiter> waiters = waiting.computeIfAbsent(at, _ -> new ArrayList<>(1));
         waiters.add(new Waiter(onLoaded, onFailed));
         if (waiters.size() == 1) {
-            replica.storeReads()
+            replica.storeReads
                     .load(
                             at.space(),
                             at.key(),

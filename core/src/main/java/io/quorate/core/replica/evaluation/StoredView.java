@@ -42,7 +42,8 @@ final class StoredView implements PartitionView {
     private final Footprint footprint;
     private final LongTask.Host host;
     private final Budget budget;
-    private final List<Bytes> createdIds = new ArrayList<>();
+    /** The first IDs that {@link #newCollectionId} has returned. */
+    final List<Bytes> createdIds = new ArrayList<>();
     private long serial = FIRST_SERIAL;
 
     StoredView(LongEvaluation task, LongTask.Host host, Budget budget) {
@@ -132,8 +133,8 @@ final class StoredView implements PartitionView {
             budget.stop(LOCKED);
             return Reply.NULL;
         }
-        footprint.expiresAt(task.queries().expiresMillis());
-        return task.queries().run(query, keyspace, task.input.scope(), host);
+        footprint.expiresAt(task.queries.expiresMillis());
+        return task.queries.run(query, keyspace, task.input.scope(), host);
     }
 
     @Override
@@ -153,10 +154,5 @@ final class StoredView implements PartitionView {
             createdIds.add(id);
         }
         return id;
-    }
-
-    /** The first IDs that {@link #newCollectionId} has returned. */
-    List<Bytes> createdIds() {
-        return createdIds;
     }
 }

@@ -58,7 +58,7 @@ public final class ConsistencyCheck {
     public void reached(long comparison, long index) {
         if (requesters.containsKey(comparison) || activeCheck == comparison) {
             replica.flush();
-            replica.store().submit(new Effect.Digest(replica.partition, comparison, index));
+            replica.store.submit(new Effect.Digest(replica.partition, comparison, index));
         }
     }
 

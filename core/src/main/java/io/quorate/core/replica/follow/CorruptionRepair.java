@@ -48,7 +48,7 @@ public final class CorruptionRepair {
                 && follower.leader().isPresent();
         if (due) {
             notBeforeNanos = context.nanos() + RETRY_NANOS;
-            follower.requestRepair(replica.table().applied().index());
+            follower.requestRepair(replica.table.applied().index());
         }
         context.wakeBy(Math.max(notBeforeNanos, context.nanos() + RETRY_NANOS / 10));
     }

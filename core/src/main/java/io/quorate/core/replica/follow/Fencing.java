@@ -83,7 +83,7 @@ public final class Fencing {
                         replica.term(),
                         context.self,
                         context.incarnation,
-                        replica.log().durable())));
+                        replica.log.durable())));
         waitingController = null;
     }
 }

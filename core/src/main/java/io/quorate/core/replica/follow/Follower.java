@@ -27,7 +27,7 @@ public final class Follower {
     private final WorkerContext context;
     private final Backpressure backpressure;
     private final Fencing fencing;
-    private final EntryTraces traces;
+    public final EntryTraces traces;
     private @Nullable Member leader;
     /** The log equals the current leader's up to this index. */
     private long confirmed;
@@ -43,10 +43,6 @@ public final class Follower {
         this.backpressure = backpressure;
         this.fencing = fencing;
         this.traces = new EntryTraces(replica.partition, context, this::reply);
-    }
-
-    public EntryTraces traces() {
-        return traces;
     }
 
     public Optional<Member> leader() {
@@ -85,7 +81,7 @@ public final class Follower {
         if (replica.isInstalling()) {
             return;
         }
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         LogPosition previous = append.previous();
         boolean fits = previous.index() < log.base().index() || log.matches(previous);
         hasDroppedAppends =
@@ -116,7 +112,7 @@ public final class Follower {
     }
 
     private void appendEntry(Entry entry) {
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         if (entry.index() <= log.base().index()) {
             return;
         }
@@ -139,19 +135,19 @@ public final class Follower {
      * committed entry before the mismatch.
      */
     private long hint(LogPosition previous) {
-        long last = replica.log().last().index();
+        long last = replica.log.last().index();
         return previous.index() > last ? last : Math.min(replica.commitIndex(), previous.index() - 1);
     }
 
     long acknowledged() {
-        return context.rules.acknowledged(confirmed, replica.log().durableIndex());
+        return context.rules.acknowledged(confirmed, replica.log.durableIndex());
     }
 
     /** Applies the entries that are committed, confirmed and durable. */
     public void advance() {
         replica.committed(Math.min(leaderCommit, acknowledged()));
         if (!traces.isEmpty()) {
-            traces.advanced(acknowledged(), replica.table().applied().index());
+            traces.advanced(acknowledged(), replica.table.applied().index());
         }
     }
 
@@ -163,7 +159,7 @@ public final class Follower {
                     replica.term(),
                     context.self,
                     acknowledged(),
-                    replica.table().applied().index()));
+                    replica.table.applied().index()));
             if (hasDroppedAppends && !backpressure.dropsAppends()) {
                 hasDroppedAppends = false;
                 reply(new Replication.Mismatch(replica.partition, replica.term(), context.self, confirmed));

@@ -48,7 +48,7 @@ public final class SnapshotReceiver {
     public void cancel() {
         if (first != null && installing == null) {
             first = null;
-            replica.store().submit(new Effect.AbandonSnapshot(replica.partition, transfer));
+            replica.store.submit(new Effect.AbandonSnapshot(replica.partition, transfer));
         }
     }
 
@@ -85,8 +85,8 @@ public final class SnapshotReceiver {
      */
     private boolean alreadyHas(SnapshotChunk chunk) {
         LogPosition position = chunk.position();
-        boolean holds = position.index() <= replica.table().applied().index()
-                || replica.log().matches(position);
+        boolean holds = position.index() <= replica.table.applied().index()
+                || replica.log.matches(position);
         return holds && !(chunk.forced() && canRepair(position));
     }
 
@@ -96,7 +96,7 @@ public final class SnapshotReceiver {
      */
     private boolean canRepair(LogPosition position) {
         return (consistencyCheck.awaitsRepair() || replica.isCorrupted())
-                && position.index() >= replica.table().applied().index();
+                && position.index() >= replica.table.applied().index();
     }
 
     /** Rejects an outdated repair, and requests another if one is still needed. */
@@ -109,7 +109,7 @@ public final class SnapshotReceiver {
         nextSequence = chunk.sequence() + 1;
         lastSeen = chunk.last();
         bytes += chunk.data().length();
-        replica.store()
+        replica.store
                 .submit(new Effect.StageChunk(replica.partition, chunk.transfer(), chunk.sequence(), chunk.data()));
     }
 
@@ -147,7 +147,7 @@ public final class SnapshotReceiver {
                 chunk.idempotencyRecords());
         installing = meta;
         replica.installing();
-        replica.store().submit(new Effect.InstallSnapshot(replica.partition, transfer, meta));
+        replica.store.submit(new Effect.InstallSnapshot(replica.partition, transfer, meta));
     }
 
     public void installed(long installedTransfer) {
@@ -155,7 +155,7 @@ public final class SnapshotReceiver {
         if (meta == null || first == null || installedTransfer != transfer) {
             return;
         }
-        boolean keepSuffix = first.forced() && replica.log().matches(meta.applied());
+        boolean keepSuffix = first.forced() && replica.log.matches(meta.applied());
         long term = first.term();
         installing = null;
         first = null;

@@ -38,7 +38,7 @@ public final class Verification {
             term = replica.term();
             transfer = context.nextTransfer();
             replica.flush();
-            replica.store().submit(new Effect.OpenSnapshot(replica.partition, transfer));
+            replica.store.submit(new Effect.OpenSnapshot(replica.partition, transfer));
         }
     }
 
@@ -56,14 +56,14 @@ public final class Verification {
             close();
             context.reports.changed(replica.partition);
         } else if (ofTransfer == transfer) {
-            replica.store().submit(new Effect.ReadChunk(replica.partition, transfer));
+            replica.store.submit(new Effect.ReadChunk(replica.partition, transfer));
         }
     }
 
     /** Releases the snapshot. */
     public void close() {
         if (transfer != NONE) {
-            replica.store().submit(new Effect.CloseSnapshot(replica.partition, transfer));
+            replica.store.submit(new Effect.CloseSnapshot(replica.partition, transfer));
             transfer = NONE;
         }
     }

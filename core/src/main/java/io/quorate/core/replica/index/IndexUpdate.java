@@ -37,8 +37,8 @@ public final class IndexUpdate implements LongTask {
         this.engine = engine;
         this.partition = replica.partition;
         this.changes = changes;
-        this.unflushed = replica.table().frozenRange();
-        this.timeMillis = replica.table().logTimeMillis();
+        this.unflushed = replica.table.frozenRange();
+        this.timeMillis = replica.table.logTimeMillis();
         this.startedNanos = startedNanos;
     }
 

@@ -236,7 +236,7 @@ public final class ReplicaIndexes {
         hasUpdated = true;
         replica.flush(() -> {
             running = new IndexUpdate(context.search().orElseThrow(), replica, changes, context.nanos());
-            replica.store().submit(new Effect.RunTask(replica.partition, running));
+            replica.store.submit(new Effect.RunTask(replica.partition, running));
         });
     }
 
@@ -294,7 +294,7 @@ public final class ReplicaIndexes {
     }
 
     private void release(IndexUpdate update) {
-        replica.store().submit(new Effect.ReleaseTask(replica.partition, update));
+        replica.store.submit(new Effect.ReleaseTask(replica.partition, update));
         update.view().ifPresent(SearchEngine.View::close);
     }
 
@@ -348,7 +348,7 @@ public final class ReplicaIndexes {
         queries.clear();
         if (running != null) {
             running.abandon();
-            replica.store().submit(new Effect.ReleaseTask(replica.partition, running));
+            replica.store.submit(new Effect.ReleaseTask(replica.partition, running));
         }
         context.search().ifPresent(engine -> engine.drop(replica.partition));
     }

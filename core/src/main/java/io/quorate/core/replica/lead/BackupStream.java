@@ -47,12 +47,12 @@ public final class BackupStream {
         if (backedUp == null) {
             return;
         }
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         if (lastEmitted <= log.base().index()) {
             LogPosition covered = backedUp.getOrDefault(replica.partition, LogPosition.START);
             lastEmitted = log.matches(covered) ? covered.index() : log.base().index();
         }
-        while (lastEmitted < replica.table().applied().index()) {
+        while (lastEmitted < replica.table.applied().index()) {
             lastEmitted++;
             context.emit(new Effect.BackUp(replica.partition, log.entryAt(lastEmitted)));
         }
@@ -67,7 +67,7 @@ public final class BackupStream {
             round = context.round();
             // A restore resolves a large write that is partly applied (ADR 24).
             boolean isRestorable = context.rules.enforces(Rule.RESTORE_POINT_AWAITS_NO_WRITE) || staged.isIdle();
-            cut = isEstablished && isRestorable ? replica.table().applied() : null;
+            cut = isEstablished && isRestorable ? replica.table.applied() : null;
         }
     }
 

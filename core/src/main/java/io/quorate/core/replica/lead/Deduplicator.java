@@ -57,7 +57,7 @@ final class Deduplicator {
         this.openEntry = leader.openEntry();
         this.settings = leader.worker().settings;
         this.rules = leader.worker().rules;
-        this.configuration = leader.term().configuration();
+        this.configuration = leader.term().configuration;
     }
 
     /** Returns how a retry or an invalid write continues; empty if the write is new. */

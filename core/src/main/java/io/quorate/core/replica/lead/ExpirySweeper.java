@@ -86,7 +86,7 @@ public final class ExpirySweeper implements Cleanup {
         this.keepsRetriesUntilMillis = openEntry.logTimeMillis() + context.settings.idempotencyMillis();
         this.fields = new FieldSweep(context, replica.partition, leader.term()::hasEnded, this::resume);
         this.garbage = new GarbageCollector(leader);
-        this.unflushed = new UnflushedExpiries(replica.table());
+        this.unflushed = new UnflushedExpiries(replica.table);
         this.nextMillis = Long.MIN_VALUE;
         this.notBeforeNanos = context.nanos();
     }
@@ -124,7 +124,7 @@ public final class ExpirySweeper implements Cleanup {
     /** Starts a search if a record may have expired. Called only on an established leader. */
     void tick() {
         garbage.tick();
-        boolean awaitsCommit = replica.table().applied().index() < notBeforeIndex;
+        boolean awaitsCommit = replica.table.applied().index() < notBeforeIndex;
         if (searching || awaitsCommit || leader.longLocks().holdsPartition() || nextMillis == Record.NEVER) {
             return;
         }
@@ -136,7 +136,7 @@ public final class ExpirySweeper implements Cleanup {
         if (unflushed.needsFlush(logTime)) {
             replica.flush();
         }
-        replica.store().submit(new Effect.FindExpired(replica.partition, nextMillis, logTime, MAX_FOUND));
+        replica.store.submit(new Effect.FindExpired(replica.partition, nextMillis, logTime, MAX_FOUND));
         unflushed.searchQueued();
         searching = true;
         nextMillis = Record.NEVER;
@@ -162,7 +162,7 @@ public final class ExpirySweeper implements Cleanup {
             resume();
             return true;
         }
-        return searching || replica.table().applied().index() < deletedIndex;
+        return searching || replica.table.applied().index() < deletedIndex;
     }
 
     /** Ends the pause between searches. */

@@ -109,7 +109,7 @@ final class GarbageCollector {
 
     /** Whether garbage under a prefix is known to be stored. */
     boolean has(Bytes prefix) {
-        return leader.replica().table().applied().index() < finishedIndex
+        return leader.replica().table.applied().index() < finishedIndex
                 || queue.stream().anyMatch(key -> key.startsWith(prefix));
     }
 

@@ -59,9 +59,11 @@ import java.util.stream.Stream;
  * ExpirySweeper} deletes expired keys. Timers and the end of the term reach every {@link LeaderComponent} alike.
  */
 public final class Leader {
+    public final Quorum quorum;
+    public final BackupStream backupStream;
+    public final Searches searches;
     private final Replica replica;
     private final WorkerContext context;
-    private final Quorum quorum;
     private final LeaderContext pipeline;
     private final Transactions transactions;
     private final Readers readers;
@@ -70,14 +72,12 @@ public final class Leader {
     private final LongRequests longRequests;
     private final StagedWrites staged;
     private final ExpirySweeper sweeper;
-    private final BackupStream backupStream;
     private final RequestQueue barrierQueue;
     private final List<LeaderComponent> components;
     private final LoadCounter load;
     private final SizeLimits sizes;
     private final ReadOnlyDatabases readOnly;
     private final CopyRequests copies;
-    private final Searches searches;
     private final MarkerRemoval markers;
     private final long barrier;
     private boolean established;
@@ -89,7 +89,7 @@ public final class Leader {
         this.replica = replica;
         this.context = worker.context();
         this.load = worker.load();
-        this.barrier = replica.log().last().index() + 1;
+        this.barrier = replica.log.last().index() + 1;
         this.quorum = new Quorum(replica, worker, directive, this::advance);
         this.pipeline = LeaderContext.of(replica, context, quorum, worker.transactions());
         NotificationSetting notifications = new NotificationSetting(pipeline);
@@ -117,7 +117,7 @@ public final class Leader {
         this.backupStream = new BackupStream(replica, context, quorum.lease, staged);
         String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time";
         this.barrierQueue =
-                new RequestQueue(context, replica.responder(), replica.term(), detail + Responder.SEE_STATUS);
+                new RequestQueue(context, replica.responder, replica.term(), detail + Responder.SEE_STATUS);
         this.components = Stream.of(
                         quorum.components(),
                         pipeline.components(),
@@ -146,20 +146,8 @@ public final class Leader {
         establishIfReady();
     }
 
-    public Quorum quorum() {
-        return quorum;
-    }
-
     public LongLocks longLocks() {
         return pipeline.longLocks();
-    }
-
-    public Searches searches() {
-        return searches;
-    }
-
-    public BackupStream backupStream() {
-        return backupStream;
     }
 
     public boolean isEstablished() {
@@ -177,7 +165,7 @@ public final class Leader {
             return;
         }
         if (!ownsKeysOf(request)) {
-            replica.responder().respond(origin, request.rejected(Problem.MISDIRECTED, pipeline.misdirected()));
+            replica.responder.respond(origin, request.rejected(Problem.MISDIRECTED, pipeline.misdirected()));
             return;
         }
         if (!(request instanceof ClientRequest.Step step && step.request() instanceof TransactionRequest.Commit)) {
@@ -208,7 +196,7 @@ public final class Leader {
     private void awaitBarrier(Origin origin, ClientRequest request, long deadlineNanos) {
         if (barrierQueue.size() >= context.settings.maxWaiting()) {
             String detail = "too many requests are queued in partition " + replica.partition;
-            replica.responder().respond(origin, request.rejected(Problem.OVERLOADED, detail));
+            replica.responder.respond(origin, request.rejected(Problem.OVERLOADED, detail));
             return;
         }
         barrierQueue.add(
@@ -216,7 +204,7 @@ public final class Leader {
                 barrier,
                 deadlineNanos,
                 () -> handleRequest(origin, request, deadlineNanos),
-                detail -> replica.responder().respond(origin, request.rejected(Problem.NO_QUORUM, detail)));
+                detail -> replica.responder.respond(origin, request.rejected(Problem.NO_QUORUM, detail)));
         context.wakeBy(deadlineNanos);
     }
 
@@ -276,10 +264,10 @@ public final class Leader {
         backupStream.fixPosition(established);
         replica.committed(committed);
         establishIfReady();
-        readers.feeds().polls().advanced();
+        readers.feeds().polls.advanced();
         pipeline.commits().advanced();
         readers.reads().advanced();
-        readers.watches().polls().advanced();
+        readers.watches().polls.advanced();
         quorum.replicator.commitAdvanced();
         readers.counts().flushEarly();
     }

@@ -211,7 +211,7 @@ final class Participant implements LeaderComponent {
         call.reply = new TransactionReply.Records(
                 prepared.revision,
                 prepared.logTimeMillis,
-                replica.clock().offset(),
+                replica.clock.offset(),
                 watchAbsent(request.keys(), records),
                 records);
         return new Next.Commit(context.rules.enforces(Rule.VOTE_AWAITS_COMMIT) ? prepared.revision.index() : 0);
@@ -323,7 +323,7 @@ final class Participant implements LeaderComponent {
                 if (!use.changes() && use.need() == KeyUse.Need.VERSION) {
                     openEntry.watchRemoval(use.key());
                 }
-                Revision removal = openEntry.removals().lastOf(use.key());
+                Revision removal = openEntry.removals.lastOf(use.key());
                 last = removal.compareTo(last) > 0 ? removal : last;
             }
         }
@@ -336,9 +336,9 @@ final class Participant implements LeaderComponent {
         call.reply = new TransactionReply.Records(
                 horizon(),
                 openEntry.logTimeMillis(),
-                replica.clock().offset(),
+                replica.clock.offset(),
                 context.rules.enforces(Rule.READ_NOTICES_REMOVALS)
-                        ? openEntry.removals().last()
+                        ? openEntry.removals.last()
                         : Revision.NONE,
                 records);
         return new Next.Confirm(call.view.requiredIndex());
@@ -347,14 +347,14 @@ final class Participant implements LeaderComponent {
     /** The versions of an open intent will have its revision, although they take effect later. */
     private Revision horizon() {
         Revision unapplied =
-                new Revision(term.number(), replica.table().applied().index() + 1);
+                new Revision(term.number, replica.table.applied().index() + 1);
         return intents.isEmpty() || !context.rules.enforces(Rule.HORIZON_STOPS_AT_INTENT)
                 ? unapplied
                 : Collections.min(List.of(unapplied, intents.values().iterator().next().revision));
     }
 
     void readPages(Origin origin, TransactionRequest.ReadPages request, long deadlineNanos) {
-        if (term.number() < request.intent().term()) {
+        if (term.number < request.intent().term()) {
             replica.notLeader(origin);
         } else {
             call(origin, deadlineNanos, call -> readPages(call, request)).run();
@@ -386,7 +386,7 @@ final class Participant implements LeaderComponent {
      * reply.
      */
     void commit(Origin origin, TransactionRequest.Commit request) {
-        if (term.number() < request.changes().term()) {
+        if (term.number < request.changes().term()) {
             if (context.rules.enforces(Rule.DEPOSED_LEADER_REFUSES_DECISION)) {
                 replica.notLeader(origin);
             } else {

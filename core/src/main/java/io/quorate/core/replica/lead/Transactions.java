@@ -72,7 +72,7 @@ final class Transactions {
             case TransactionRequest.Release(TransactionId id) -> participant.release(origin, id);
             case TransactionRequest.MayRelease(TransactionId id) -> coordinator.mayRelease(origin, id);
             case TransactionRequest.Pause(Bytes prefix) ->
-                coordinator.pauses().pause(prefix, reply -> replica.reply(origin, reply));
+                coordinator.pauses.pause(prefix, reply -> replica.reply(origin, reply));
             case TransactionRequest.Resume resume -> coordinator.resume(origin, resume.pause(), deadlineNanos);
         }
     }

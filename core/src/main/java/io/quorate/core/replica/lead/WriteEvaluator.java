@@ -155,8 +155,8 @@ final class WriteEvaluator {
         @Override
         public void deposed() {
             if (write != null
-                    && write.revision.index() <= leader.replica().log().last().index()) {
-                leader.replica().orphans().add(write, leader.term().configuration());
+                    && write.revision.index() <= leader.replica().log.last().index()) {
+                leader.replica().orphans.add(write, leader.term().configuration);
             } else {
                 super.deposed();
             }
@@ -274,7 +274,7 @@ final class WriteEvaluator {
             case Lookup.Absent _ -> write.existed = false;
             case Lookup.NotInMemory _ ->
                 leader.replica()
-                        .storeReads()
+                        .storeReads
                         .load(
                                 Space.KEYS,
                                 command.key(),
@@ -390,7 +390,7 @@ final class WriteEvaluator {
         LeaderTerm term = leader.term();
         return write.outcome(
                 term.acknowledgements(write.revision.index()),
-                term.configuration().members().size(),
-                term.configuration().writeQuorum());
+                term.configuration.members().size(),
+                term.configuration.writeQuorum());
     }
 }

@@ -34,7 +34,7 @@ public final class Lease implements LeaderComponent {
         this.term = term;
         this.steps = new ClockSteps(context.now());
         String detail = "the leader could not confirm with a quorum that it still leads partition " + replica.partition;
-        this.waiting = new RequestQueue(context, replica.responder(), replica.term(), detail + Responder.SEE_STATUS);
+        this.waiting = new RequestQueue(context, replica.responder, replica.term(), detail + Responder.SEE_STATUS);
     }
 
     public int waiting() {
@@ -77,7 +77,7 @@ public final class Lease implements LeaderComponent {
     }
 
     private long confirmedAt(long nanos) {
-        return context.rules.confirmedAt(term.configuration(), nanos, term.grantedNanos());
+        return context.rules.confirmedAt(term.configuration, nanos, term.grantedNanos());
     }
 
     /**
@@ -86,7 +86,7 @@ public final class Lease implements LeaderComponent {
      */
     private void invalidateAfterClockStep() {
         if (steps.stepped(context.now())) {
-            term.members().forEach(progress -> progress.grantedNanos = Rules.NEVER);
+            term.members.forEach(progress -> progress.grantedNanos = Rules.NEVER);
         }
     }
 
@@ -103,7 +103,7 @@ public final class Lease implements LeaderComponent {
     private void request() {
         long now = context.nanos();
         long minIntervalNanos = context.settings.leaseNanos() / 8;
-        for (Progress progress : term.members()) {
+        for (Progress progress : term.members) {
             boolean oldEnough =
                     progress.leaseSentNanos == Rules.NEVER || now - progress.leaseSentNanos >= minIntervalNanos;
             boolean predatesResponse = waiting.needsMoreThan(progress.leaseSentNanos);
@@ -112,7 +112,7 @@ public final class Lease implements LeaderComponent {
                 progress.leaseSentNanos = now;
                 context.emit(new Effect.SendRequest(
                         progress.member.worker(),
-                        new Replication.LeaseRequest(replica.partition, term.number(), context.self, now)));
+                        new Replication.LeaseRequest(replica.partition, term.number, context.self, now)));
             }
         }
     }

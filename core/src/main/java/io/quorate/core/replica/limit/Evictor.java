@@ -152,10 +152,10 @@ final class Evictor {
 
     /** Reads the candidates of the page at the hand, and the key after it. */
     private void scan(BiConsumer<List<Candidate>, Optional<Bytes>> onScanned) {
-        long index = replica.table().applied().index();
+        long index = replica.table.applied().index();
         var request =
                 new ScanRequest(replica.partition, prefix, hand, PAGE_KEYS, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
-        replica.storeReads()
+        replica.storeReads
                 .scan(
                         request,
                         Bytes.EMPTY,
@@ -253,7 +253,7 @@ final class Evictor {
                 context.partitioning().orElseThrow().partitions(),
                 true,
                 List.of(InternalCommands.evict(limit, wantedBytes, names)));
-        long index = replica.table().applied().index();
+        long index = replica.table.applied().index();
         context.calls.send(batch, context.nanos() + TIMEOUT_NANOS, outcome -> {
             Optional<InternalCommands.Evicted> result = outcome instanceof RedisOutcome.Done done
                     ? InternalCommands.Evicted.of(done.replies().getFirst())

@@ -224,10 +224,10 @@ public final class LimitedDatabase {
         }
         if (flush == null) {
             wake();
-        } else if (replica.table().isFlushed(flush) && !context.redis().isCounting(replica.partition)) {
+        } else if (replica.table.isFlushed(flush) && !context.redis().isCounting(replica.partition)) {
             flush = null;
-            replica.storeReads().countStored(this::counted);
-        } else if (replica.table().isFlushed(flush) && context.nanos() - flushNanos > COUNT_TIMEOUT_NANOS) {
+            replica.storeReads.countStored(this::counted);
+        } else if (replica.table.isFlushed(flush) && context.nanos() - flushNanos > COUNT_TIMEOUT_NANOS) {
             flush = null;
             counted(Optional.empty());
         } else {

@@ -45,7 +45,7 @@ public final class Feeds {
 
         @Override
         boolean respondIfReady() {
-            MessageRing ring = replica.messages();
+            MessageRing ring = replica.messages;
             if (!ring.hasAllAfter(afterIndex)) {
                 respond(origin, gone());
                 return true;
@@ -56,10 +56,10 @@ public final class Feeds {
                 upTo = entries.getLast().index();
             } else {
                 // The ring ends at the applied index. Only the log has the entries that a rule might allow beyond it.
-                long end = context.rules.enforces(Rule.MESSAGE_AWAITS_COMMIT) ? applied() : replica.log().last().index();
+                long end = context.rules.enforces(Rule.MESSAGE_AWAITS_COMMIT) ? applied() : replica.log.last().index();
                 while (upTo < end) {
                     List<Publication> publications =
-                            MessageRing.publications(replica.log().entryAt(++upTo));
+                            MessageRing.publications(replica.log.entryAt(++upTo));
                     if (!publications.isEmpty()) {
                         entries.add(new Published(upTo, publications));
                     }
@@ -103,9 +103,9 @@ public final class Feeds {
         @Override
         boolean respondIfReady() {
             boolean isReady =
-                    afterIndex < applied() || afterIndex > replica.log().last().index();
+                    afterIndex < applied() || afterIndex > replica.log.last().index();
             if (isReady) {
-                respond(origin, replica.log().holds(afterIndex + 1) ? changedKeys(afterIndex) : gone());
+                respond(origin, replica.log.holds(afterIndex + 1) ? changedKeys(afterIndex) : gone());
             }
             return isReady;
         }
@@ -124,7 +124,7 @@ public final class Feeds {
     private final Replica replica;
     private final WorkerContext context;
     private final Lease lease;
-    private final LongPolls polls;
+    public final LongPolls polls;
 
     public Feeds(Replica replica, WorkerContext context, Lease lease) {
         this.replica = replica;
@@ -133,15 +133,11 @@ public final class Feeds {
         this.polls = new LongPolls(context, context.settings.maxWaiting());
     }
 
-    public LongPolls polls() {
-        return polls;
-    }
-
     public void handle(Origin origin, FeedRequest request, long deadlineNanos) {
         switch (request) {
             case FeedRequest.FindEnd find -> confirm(origin, deadlineNanos, end(find.agoMillis()));
             case FeedRequest.Poll poll
-            when poll.afterIndex() > replica.log().last().index() -> confirm(origin, deadlineNanos, gone());
+            when poll.afterIndex() > replica.log.last().index() -> confirm(origin, deadlineNanos, gone());
             case FeedRequest.Poll poll ->
                 offer(new Waiting(origin, poll.afterIndex(), until(poll.waitMillis(), deadlineNanos)));
             case FeedRequest.ChangedKeys keys -> offer(new WaitingForKeys(origin, keys, deadlineNanos));
@@ -161,7 +157,7 @@ public final class Feeds {
 
     private FeedOutcome changedKeys(long afterIndex) {
         List<Published> entries = new ArrayList<>();
-        for (Entry entry : replica.log().from(afterIndex + 1, REPLY_BYTES)) {
+        for (Entry entry : replica.log.from(afterIndex + 1, REPLY_BYTES)) {
             if (entry.index() > applied()) {
                 break;
             }
@@ -180,9 +176,9 @@ public final class Feeds {
 
     private FeedOutcome end(long agoMillis) {
         if (agoMillis == 0) {
-            return new FeedOutcome.End(replica.messages().lastIndex(), applied());
+            return new FeedOutcome.End(replica.messages.lastIndex(), applied());
         }
-        OptionalLong index = replica.messages().indexBefore(context.nanos() - agoMillis * Now.NANOS_PER_MILLI);
+        OptionalLong index = replica.messages.indexBefore(context.nanos() - agoMillis * Now.NANOS_PER_MILLI);
         return index.isEmpty() ? gone() : new FeedOutcome.End(index.getAsLong(), index.getAsLong());
     }
 
@@ -202,10 +198,10 @@ public final class Feeds {
     }
 
     private long applied() {
-        return replica.table().applied().index();
+        return replica.table.applied().index();
     }
 
     private void respond(Origin origin, FeedOutcome outcome) {
-        replica.responder().respond(origin, new ClientReply.Polled(outcome));
+        replica.responder.respond(origin, new ClientReply.Polled(outcome));
     }
 }

@@ -67,13 +67,13 @@ public final class Watches {
         /** Responds with the new changes, or returns false if there are none and the watch may keep waiting. */
         @Override
         boolean respondIfReady() {
-            long end = context.rules.enforces(Rule.WATCH_AWAITS_COMMIT) ? replica.table().applied().index() : replica.log().last().index();
+            long end = context.rules.enforces(Rule.WATCH_AWAITS_COMMIT) ? replica.table.applied().index() : replica.log.last().index();
             List<Found> changes = new ArrayList<>();
             long bytes = 0;
             int examined = 0;
             long index = examinedIndex;
             while (index < end && bytes < request.maxBytes() && examined < MAX_EXAMINED) {
-                Entry entry = replica.log().entryAt(index + 1);
+                Entry entry = replica.log.entryAt(index + 1);
                 if (context.rules.enforces(Rule.CLEAR_ENDS_WATCHES) && clearsAny(entry, prefix)) {
                     cleared(this, changes, index);
                     return true;
@@ -114,7 +114,7 @@ public final class Watches {
     private final WorkerMemory memory;
     private final Lease lease;
     private final long barrier;
-    private final LongPolls polls;
+    public final LongPolls polls;
 
     /** The watches that have had a response and have not polled again, and until when they may. */
     private int expectedPolls;
@@ -131,10 +131,6 @@ public final class Watches {
         this.polls = new LongPolls(context, MAX_WAITING);
     }
 
-    public LongPolls polls() {
-        return polls;
-    }
-
     /** Whether a watch is about to poll again, and could lose its position if large entries were applied first. */
     public boolean expectsPolls() {
         return expectedPolls > 0 && context.nanos() < expectedUntilNanos;
@@ -148,10 +144,10 @@ public final class Watches {
     public void watch(Origin origin, WatchRequest request, long deadlineNanos) {
         expectedPolls = Math.max(0, expectedPolls - 1);
         if (request.after().isEmpty()) {
-            respond(origin, List.of(), replica.table().applied().index());
+            respond(origin, List.of(), replica.table.applied().index());
             return;
         }
-        ReplicaLog log = replica.log();
+        ReplicaLog log = replica.log;
         Revision after = request.after().get();
         if (after.index() > log.last().index() || hasOtherTerm(after)) {
             unknown(origin, after, deadlineNanos);
@@ -175,7 +171,7 @@ public final class Watches {
     }
 
     private boolean hasOtherTerm(Revision after) {
-        long term = replica.log().termAt(after.index());
+        long term = replica.log.termAt(after.index());
         return term >= 0 && term != after.term();
     }
 
@@ -195,7 +191,7 @@ public final class Watches {
     }
 
     private void reject(Origin origin, Problem problem, String detail) {
-        replica.responder().respond(origin, new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail)));
+        replica.responder.respond(origin, new ClientReply.Watched(new WatchOutcome.NotServed(problem, detail)));
     }
 
     /** A clear removes whole databases. */
@@ -233,7 +229,7 @@ public final class Watches {
      */
     private boolean mayWait(Waiting watch, long examined) {
         long skipped =
-                replica.log().bytesAfter(watch.startIndex) - replica.log().bytesAfter(examined);
+                replica.log.bytesAfter(watch.startIndex) - replica.log.bytesAfter(examined);
         return context.nanos() < watch.untilNanos && skipped <= memory.retainedBytes() / SKIPPED_DIVISOR;
     }
 
@@ -252,7 +248,7 @@ public final class Watches {
     }
 
     private KeyChange toKeyChange(Change change, Entry entry, int item) {
-        ClockOffset offset = replica.clock().offset();
+        ClockOffset offset = replica.clock.offset();
         long timeMillis = offset.toWallTime(entry.logTimeMillis());
         Revision revision = entry.position().revision();
         return switch (change) {
@@ -270,7 +266,7 @@ public final class Watches {
     }
 
     private Revision revisionAt(long index) {
-        return new Revision(replica.log().termAt(index), index);
+        return new Revision(replica.log.termAt(index), index);
     }
 
     private void respond(Origin origin, List<Found> found, Revision upTo) {
@@ -286,6 +282,6 @@ public final class Watches {
                         .allMatch(each -> each.entry().equals(each.change().revision()))
                 ? List.of()
                 : found.stream().map(Found::entry).toList();
-        replica.responder().respond(origin, new ClientReply.Watched(changes, entries));
+        replica.responder.respond(origin, new ClientReply.Watched(changes, entries));
     }
 }

@@ -40,7 +40,7 @@ public final class CommitQueue implements LeaderComponent {
     }
 
     private boolean isApplied(long index) {
-        return index <= replica.table().applied().index();
+        return index <= replica.table.applied().index();
     }
 
     public int size() {

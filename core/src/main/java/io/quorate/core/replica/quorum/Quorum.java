@@ -44,7 +44,7 @@ public final class Quorum {
         this.term = new LeaderTerm(replica, context.self, directive.term(), directive.configuration());
         this.tracer = new WriteTracer(replica, context, term);
         this.replicator = new Replicator(replica, context, worker.memory(), term, tracer);
-        this.responder = new WriteResponder(context, term, replica.responder(), tracer);
+        this.responder = new WriteResponder(context, term, replica.responder, tracer);
         this.lease = new Lease(replica, context, term);
         this.stall = new StallDetector(replica, context, lease);
         this.throttle = new WriteThrottle(context, worker.backpressure());
@@ -69,10 +69,10 @@ public final class Quorum {
     /** Returns the index that the leader must commit now; 0 if the commit index stays. */
     public long nextCommitIndex(long barrier) {
         if (tracer.isActive()) {
-            tracer.durable(replica.log().durableIndex());
+            tracer.durable(replica.log.durableIndex());
         }
         long committed = context.rules.committed(
-                term.configuration(), replica.log().durableIndex(), term.acknowledged(), barrier);
+                term.configuration, replica.log.durableIndex(), term.acknowledged(), barrier);
         if (committed <= replica.commitIndex()) {
             return 0;
         }
@@ -88,7 +88,7 @@ public final class Quorum {
         if (progress == null || progress.learner) {
             term.markReplacedDisks(reply.from()).forEach(replicator::release);
         }
-        if (progress == null || !context.rules.counts(reply.term(), term.number())) {
+        if (progress == null || !context.rules.counts(reply.term(), term.number)) {
             return;
         }
         switch (reply) {
@@ -121,7 +121,7 @@ public final class Quorum {
     }
 
     public List<PartitionReport.PeerProgress> peers() {
-        long last = replica.log().last().index();
+        long last = replica.log.last().index();
         return term.peers().stream()
                 .map(progress -> progress.report(last, MAX_PROMOTION_LAG))
                 .toList();

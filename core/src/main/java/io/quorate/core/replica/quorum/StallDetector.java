@@ -22,7 +22,7 @@ public final class StallDetector implements LeaderComponent {
         this.context = context;
         this.lease = lease;
         this.waitingSinceNanos = context.nanos();
-        this.lastFlushedIndex = replica.log().last().index();
+        this.lastFlushedIndex = replica.log.last().index();
         context.reports.awaitsQuorum(replica.partition, true);
     }
 
@@ -32,7 +32,7 @@ public final class StallDetector implements LeaderComponent {
 
     void batchFlushed() {
         boolean wasIdle = !writesWait();
-        lastFlushedIndex = replica.log().last().index();
+        lastFlushedIndex = replica.log.last().index();
         if (wasIdle && writesWait()) {
             waitingSinceNanos = context.nanos();
             context.wakeBy(waitingSinceNanos + context.settings.stallNanos());
@@ -46,7 +46,7 @@ public final class StallDetector implements LeaderComponent {
 
     @Override
     public void tick() {
-        if (replica.commitIndex() < replica.log().last().index() && !isStalled()) {
+        if (replica.commitIndex() < replica.log.last().index() && !isStalled()) {
             context.wakeBy(waitingSinceNanos + context.settings.stallNanos());
         }
     }

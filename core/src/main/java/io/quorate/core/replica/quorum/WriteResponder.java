@@ -46,8 +46,8 @@ public final class WriteResponder implements LeaderComponent {
 
     /** Returns the rejection if the requested number of acknowledgements is out of range. */
     public Optional<Outcome> rejection(WriteRequest request) {
-        int min = term.configuration().writeQuorum();
-        int max = term.configuration().members().size();
+        int min = term.configuration.writeQuorum();
+        int max = term.configuration.members().size();
         boolean fits = request.acks() == WriteRequest.AS_THE_CLUSTER
                 || request.acks() == WriteRequest.ALL
                 || (request.acks() >= min && request.acks() <= max);
@@ -67,7 +67,7 @@ public final class WriteResponder implements LeaderComponent {
             tracer.startTrace(origin, deadlineNanos - margin);
         }
         if (request.acks() != WriteRequest.AS_THE_CLUSTER) {
-            int max = term.configuration().members().size();
+            int max = term.configuration.members().size();
             inFlight.put(origin, new AckRequirement(Math.min(request.acks(), max), deadlineNanos - margin));
         }
     }

@@ -41,17 +41,17 @@ public final class Replica {
     private static final int UNPACKED_AT_LEADER = 4;
 
     public final int partition;
+    public final Responder responder;
+    public final ReplicaLog log;
+    public final KeyTable table;
+    public final StoreQueue store;
+    public final StoreReads storeReads;
+    public final OrphanedWrites orphans;
+    public final LogClock clock;
+    public final MessageRing messages;
     private final WorkerContext context;
     private final WorkerLog sharedLog;
-    private final Responder responder;
     private final Role role;
-    private final ReplicaLog log;
-    private final KeyTable table;
-    private final StoreQueue store;
-    private final StoreReads storeReads;
-    private final OrphanedWrites orphans;
-    private final LogClock clock;
-    private final MessageRing messages;
     private TransactionTable transactions;
     private int generation;
     private long term;
@@ -89,26 +89,6 @@ public final class Replica {
         this.messages = new MessageRing(memory.messages, commitIndex, context.nanos());
     }
 
-    public ReplicaLog log() {
-        return log;
-    }
-
-    public KeyTable table() {
-        return table;
-    }
-
-    public StoreQueue store() {
-        return store;
-    }
-
-    public StoreReads storeReads() {
-        return storeReads;
-    }
-
-    public MessageRing messages() {
-        return messages;
-    }
-
     public TransactionTable transactions() {
         return transactions;
     }
@@ -125,18 +105,6 @@ public final class Replica {
     /** See {@link Responder#notLeader}. */
     public void notLeader(Origin origin) {
         responder.notLeader(origin, term);
-    }
-
-    public LogClock clock() {
-        return clock;
-    }
-
-    public OrphanedWrites orphans() {
-        return orphans;
-    }
-
-    public Responder responder() {
-        return responder;
     }
 
     public boolean leads() {

@@ -42,13 +42,13 @@ public final class StoreReads {
         long begin(Consumer<T> onResult, Runnable onDropped) {
             long load = context.nextLoad();
             waiting.put(load, new Waiting<>(onResult, onDropped));
-            replica.store().loadIssued(load);
+            replica.store.loadIssued(load);
             return load;
         }
 
         void end(long load, Consumer<Waiting<T>> then) {
             Waiting<T> read = waiting.remove(load);
-            replica.store().loadDone(load);
+            replica.store.loadDone(load);
             if (read != null) {
                 then.accept(read);
             }
@@ -81,7 +81,7 @@ public final class StoreReads {
         Consumer<Optional<Record>> cache = record -> {
             // Any later flush or snapshot has waited for the load, so a change would still be in memory.
             if (wasStored && isStored(space, key)) {
-                replica.table().loaded(space, key, record);
+                replica.table.loaded(space, key, record);
             }
         };
         long load = loads.begin(cache.andThen(onLoaded), onDropped);
@@ -90,7 +90,7 @@ public final class StoreReads {
 
     /** Whether the key's current record is the one in the store. */
     private boolean isStored(Space space, Bytes key) {
-        return !replica.isInstalling() && replica.table().lookup(space, key) instanceof Lookup.NotInMemory;
+        return !replica.isInstalling() && replica.table.lookup(space, key) instanceof Lookup.NotInMemory;
     }
 
     public void loaded(long load, Optional<Record> record) {
@@ -99,14 +99,14 @@ public final class StoreReads {
 
     /** Scans keys as they are at {@link KeyTable#applied}; see {@link #load} and {@link MemoryRange#matching}. */
     public void scan(ScanRequest request, Bytes pattern, Consumer<ScannedPage> onScanned, Runnable onDropped) {
-        if (replica.table().activeKeys() > MAX_ACTIVE_KEYS
-                || replica.table().activeLongKeyBytes() > MAX_ACTIVE_LONG_KEY_BYTES) {
+        if (replica.table.activeKeys() > MAX_ACTIVE_KEYS
+                || replica.table.activeLongKeyBytes() > MAX_ACTIVE_LONG_KEY_BYTES) {
             replica.flush();
         }
         long load = scans.begin(onScanned, onDropped);
         // Keys that do not match do not fill the page, so it may need all of the active table.
         int limit = pattern.isEmpty() ? request.limit() : MAX_ACTIVE_KEYS;
-        MemoryRange range = replica.table().range(request.prefix(), request.from(), limit);
+        MemoryRange range = replica.table.range(request.prefix(), request.from(), limit);
         context.emit(new Effect.Scan(replica.partition, load, request, range.matching(pattern)));
     }
 
@@ -118,7 +118,7 @@ public final class StoreReads {
     public void count(Consumer<Optional<List<KeyCounts>>> onCounted, Runnable onDropped) {
         long load = counts.begin(onCounted, onDropped);
         // The flush is queued behind the count, which would otherwise wait for it in the store.
-        KeyTable table = replica.table();
+        KeyTable table = replica.table;
         if (table.activeKeys() > MAX_COUNTED_KEYS
                 || (table.activeKeys() > 0 && table.unflushedBytes() > MAX_COUNTED_BYTES)) {
             replica.flush();

@@ -87,7 +87,7 @@ public final class TransactionTable {
         while (!isLoaded && !isLoading) {
             int number = known.nextClearBit(0);
             Bytes id = SystemKeys.ofTransaction(number);
-            switch (replica.table().lookup(Space.SYSTEM, id)) {
+            switch (replica.table.lookup(Space.SYSTEM, id)) {
                 case Lookup.Found(Record record) -> loaded(number, Optional.of(record));
                 case Lookup.Absent _ -> loaded(number, Optional.empty());
                 case Lookup.NotInMemory _ ->
@@ -101,7 +101,7 @@ public final class TransactionTable {
 
     private void loadLater(int number, Bytes id) {
         isLoading = true;
-        replica.storeReads()
+        replica.storeReads
                 .load(
                         Space.SYSTEM,
                         id,

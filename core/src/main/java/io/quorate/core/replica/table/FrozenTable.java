@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 public final class FrozenTable {
     private static final List<Space> SPACES = List.of(Space.values());
 
-    private final MemTable memTable;
+    final MemTable memTable;
 
     /** Whether a scan may read it at any time, so that its arrays cannot be reused. Confined to the event loop. */
     private boolean isShared;
@@ -84,10 +84,6 @@ public final class FrozenTable {
             memTable.release();
         }
         return bytes();
-    }
-
-    MemTable memTable() {
-        return memTable;
     }
 
     long bytes() {

@@ -118,7 +118,7 @@ public final class KeyTable {
             known = inFrozen(space, key);
         }
         if (known == null && cached != null) {
-            known = cached.memTable().get(space, key);
+            known = cached.memTable.get(space, key);
         }
         if (known != null && caches) {
             reads.offer(space, key, known);
@@ -137,7 +137,7 @@ public final class KeyTable {
 
     private @Nullable Lookup inFrozen(Space space, Bytes key) {
         for (FrozenTable table : frozen) {
-            Lookup known = table.memTable().get(space, key);
+            Lookup known = table.memTable.get(space, key);
             if (known != null) {
                 return known;
             }
@@ -258,7 +258,7 @@ public final class KeyTable {
         if (table == initialFlush) {
             initialFlush = null;
         }
-        if (frozen.remove(table) && !table.memTable().isEmpty()) {
+        if (frozen.remove(table) && !table.memTable.isEmpty()) {
             evictFlushed();
             cached = table;
         }

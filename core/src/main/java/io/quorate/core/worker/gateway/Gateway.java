@@ -48,14 +48,14 @@ public final class Gateway {
     /** A wait for the registration ends this long before the request's deadline, so that the client learns the reason. */
     private static final long REJECTION_MARGIN_NANOS = 200 * Now.NANOS_PER_MILLI;
 
+    public final InFlightRequests requests;
+    public final Retries retries;
+    public final BlockedClients blocked;
     private final WorkerContext context;
     private final Replicas replicas;
-    private final InFlightRequests requests;
-    private final Retries retries;
     private final ReplyHandler replies;
     private final DeposedWrites deposed;
-    private final Freshness freshness;
-    private final BlockedClients blocked;
+    final Freshness freshness;
     private final TreeSet<String> linked = new TreeSet<>();
 
     public Gateway(WorkerContext context, Replicas replicas) {
@@ -69,25 +69,9 @@ public final class Gateway {
         this.blocked = new BlockedClients(context, this, requests);
     }
 
-    public Retries retries() {
-        return retries;
-    }
-
-    public InFlightRequests requests() {
-        return requests;
-    }
-
-    public BlockedClients blocked() {
-        return blocked;
-    }
-
     /** The partition's term in the map; 0 if it has none. */
     long term(int partition) {
         return context.map().route(partition).map(PartitionRoute::term).orElse(0L);
-    }
-
-    Freshness freshness() {
-        return freshness;
     }
 
     /** The partition of a key; empty until the map is known. */

@@ -72,33 +72,33 @@ public final class LocalReads {
                 .filter(this::isReadable)
                 .filter(roles -> !isBound
                         || !context.rules.enforces(Rule.READ_AWAITS_INTENTS)
-                        || !roles.replica().transactions().mayHide(request.key()))
+                        || !roles.replica.transactions().mayHide(request.key()))
                 .map(this::view)
                 .filter(view -> Freshness.satisfies(request, view.applied().revision(), view.stalenessNanos()))
                 .ifPresentOrElse(view -> lookUp(request, view, response, fallback), fallback);
     }
 
     private ReadView view(ReplicaRoles roles) {
-        KeyTable table = roles.replica().table();
+        KeyTable table = roles.replica.table;
         return new ReadView(
                 roles,
                 table.applied(),
                 table.logTimeMillis(),
-                gateway.freshness().stalenessNanos(roles.partition, table.applied()));
+                gateway.freshness.stalenessNanos(roles.partition, table.applied()));
     }
 
     private void lookUp(ReadRequest request, ReadView view, Consumer<ReadOutcome> response, Runnable fallback) {
-        Replica replica = view.roles().replica();
-        switch (replica.table().lookup(Space.KEYS, request.key())) {
+        Replica replica = view.roles().replica;
+        switch (replica.table.lookup(Space.KEYS, request.key())) {
             case Lookup.Found found -> response.accept(outcome(request, view, Optional.of(found.record())));
             case Lookup.Absent _ -> response.accept(outcome(request, view, Optional.empty()));
             case Lookup.NotInMemory _ -> {
-                if (replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()) {
+                if (replica.storeReads.loadsInFlight() >= context.settings.maxWaiting()) {
                     response.accept(new ReadOutcome.NotServed(
                             Problem.OVERLOADED,
                             "too many reads of partition " + replica.partition + " are waiting for the store"));
                 } else {
-                    replica.storeReads()
+                    replica.storeReads
                             .load(
                                     Space.KEYS,
                                     request.key(),
@@ -131,7 +131,7 @@ public final class LocalReads {
      * ahead of the memtables.
      */
     private boolean isReadable(ReplicaRoles roles) {
-        Replica replica = roles.replica();
+        Replica replica = roles.replica;
         boolean current = context.map()
                 .route(replica.partition)
                 .filter(route -> route.configuration().contains(context.self))
@@ -140,7 +140,7 @@ public final class LocalReads {
         return current
                 && !replica.isInstalling()
                 && !replica.isCorrupted()
-                && replica.table().applied().index() > 0;
+                && replica.table.applied().index() > 0;
     }
 
     private String replicasOf(Bytes key) {
@@ -164,10 +164,10 @@ public final class LocalReads {
                 request.consistency(),
                 view.applied().revision(),
                 Freshness.millis(view.stalenessNanos()));
-        Replica replica = view.roles().replica();
+        Replica replica = view.roles().replica;
         ClockOffset offset = view.roles().leader().isPresent()
-                ? replica.clock().offset()
-                : replica.table().clockOffset();
+                ? replica.clock.offset()
+                : replica.table.clockOffset();
         return found.filter(record -> !record.expiredAt(view.logTimeMillis()))
                 .<ReadOutcome>map(
                         record -> new ReadOutcome.Found(offset.toWallTime(StoredCollection.summarize(record)), served))

@@ -49,7 +49,7 @@ public final class RequestRouter implements Responder {
         Optional<ReplicaRoles> replica = replicas.find(request.partition());
         Optional<Leader> leader = replica.flatMap(ReplicaRoles::leader);
         if (leader.isEmpty()) {
-            notLeader(origin, replica.map(held -> held.replica().term()).orElse(0L));
+            notLeader(origin, replica.map(held -> held.replica.term()).orElse(0L));
             return;
         }
         long deadline = context.nanos() + request.remainingMillis() * Now.NANOS_PER_MILLI;
@@ -68,7 +68,7 @@ public final class RequestRouter implements Responder {
     @Override
     public void busy(Origin origin, boolean isRunning) {
         switch (origin) {
-            case Origin.Local(long requestId, String _) -> gateway.retries().busy(requestId, isRunning);
+            case Origin.Local(long requestId, String _) -> gateway.retries.busy(requestId, isRunning);
             case Origin.Remote(String worker, long requestId, String _) ->
                 context.emit(new Effect.SendForwardReply(worker, new ForwardedReply.Busy(requestId, isRunning)));
         }
@@ -77,7 +77,7 @@ public final class RequestRouter implements Responder {
     @Override
     public void notLeader(Origin origin, long term) {
         switch (origin) {
-            case Origin.Local(long requestId, String _) -> gateway.retries().requeue(requestId);
+            case Origin.Local(long requestId, String _) -> gateway.retries.requeue(requestId);
             case Origin.Remote(String worker, long requestId, String _) ->
                 context.emit(new Effect.SendForwardReply(worker, new ForwardedReply.NotLeader(requestId, term)));
         }

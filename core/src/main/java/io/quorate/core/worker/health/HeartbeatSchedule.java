@@ -42,7 +42,7 @@ public final class HeartbeatSchedule {
     }
 
     private boolean hasUpdates(WorkerCore core) {
-        return !core.reports().isEmpty() || core.requestCount() != requests;
+        return !core.reports.isEmpty() || core.requestCount() != requests;
     }
 
     /**

@@ -37,10 +37,10 @@ public final class InitialCatchUp {
         }
         for (ReplicaRoles roles : core.replicas()) {
             Optional<PartitionRoute> route = map.route(roles.partition);
-            if ((roles.leads() || roles.follower().isCaughtUp())
+            if ((roles.leads() || roles.follower.isCaughtUp())
                     && route.isPresent()
                     && route.get().configuration().contains(self)
-                    && roles.replica().term() >= route.get().term()) {
+                    && roles.replica.term() >= route.get().term()) {
                 caughtUp.set(roles.partition);
             }
         }

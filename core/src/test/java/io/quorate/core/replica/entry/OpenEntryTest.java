@@ -35,7 +35,7 @@ final class OpenEntryTest {
     private final MutableContext context = Entries.context();
     private final Replica replica = new ReplicaRoles(
                     RecoveredReplica.empty(0, 0, 1), WorkerResources.of(context, 0), new NoResponder())
-            .replica();
+            .replica;
     private final OpenEntry openEntry = new OpenEntry(replica, context, 1);
 
     private void add(String key, Change change) {
@@ -44,7 +44,7 @@ final class OpenEntryTest {
     }
 
     private List<Entry> log() {
-        return replica.log().from(1, Long.MAX_VALUE);
+        return replica.log.from(1, Long.MAX_VALUE);
     }
 
     @Test

@@ -229,7 +229,7 @@ final class KeyTableTest {
 
         assertThat(table.lookup(Space.SYSTEM, id)).isEqualTo(found("second"));
         assertThat(table.lookup(Space.SYSTEM, SystemKeys.ofTransaction(0))).isEqualTo(UNKNOWN);
-        assertThat(table.freeze().memTable().get(Space.SYSTEM, id)).isEqualTo(found("second"));
-        assertThat(table.freeze().memTable().isEmpty()).isTrue();
+        assertThat(table.freeze().memTable.get(Space.SYSTEM, id)).isEqualTo(found("second"));
+        assertThat(table.freeze().memTable.isEmpty()).isTrue();
     }
 }

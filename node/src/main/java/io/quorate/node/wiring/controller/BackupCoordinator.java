@@ -81,7 +81,7 @@ final class BackupCoordinator implements BackupService {
         restore = committed
                 .restore()
                 .filter(last -> !last.isFinished())
-                .map(pending -> restore.filter(running -> running.restore().equals(pending))
+                .map(pending -> restore.filter(running -> running.restore.equals(pending))
                         .orElseGet(() -> new RestoreScheduler(pending, state, loop.now())));
         backup.ifPresent(running -> {
             running.scheduler
@@ -129,9 +129,9 @@ final class BackupCoordinator implements BackupService {
     }
 
     private void advanceRestore() {
-        restore.filter(running -> state.backup().restore().equals(Optional.of(running.restore())))
+        restore.filter(running -> state.backup().restore().equals(Optional.of(running.restore)))
                 .filter(running ->
-                        running.restore().stage() != Restore.Stage.INSTALLING || hasRedisConfig(running.restore()))
+                        running.restore.stage() != Restore.Stage.INSTALLING || hasRedisConfig(running.restore))
                 .flatMap(running -> running.next(loop.now()))
                 .ifPresent(next -> propose(state.backup().withRestore(next), _ -> {}));
     }

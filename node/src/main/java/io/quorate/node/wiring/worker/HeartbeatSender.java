@@ -183,7 +183,7 @@ final class HeartbeatSender {
         Identity self = disk.identity();
         wasMemberAtStart |= sequence == 0 && self.cluster().isPresent();
         List<Integer> stalled = loop.core().stalled(loop.now());
-        boolean fullReport = full || loop.core().reports().isFullReportDue();
+        boolean fullReport = full || loop.core().reports.isFullReportDue();
         boolean idle = !fullReport
                 && !warned
                 && !health.draining
@@ -193,8 +193,8 @@ final class HeartbeatSender {
                 && stalled.isEmpty();
         long quietMillis = schedule.sent(loop.core(), idle, loop.now());
         List<PartitionReport> reports = fullReport
-                ? loop.core().reports().takeAll()
-                : loop.core().reports().take(MAX_REPORTS);
+                ? loop.core().reports.takeAll()
+                : loop.core().reports.take(MAX_REPORTS);
         sequence++;
         return new Heartbeat(
                 self.worker(),
@@ -238,7 +238,7 @@ final class HeartbeatSender {
         }
         options.node().link().replied(reply);
         if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
-            loop.core().reports().lost();
+            loop.core().reports.lost();
             compact.lost();
             health.monitor.heartbeatFailed();
         }

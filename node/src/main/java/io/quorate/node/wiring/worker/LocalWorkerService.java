@@ -301,10 +301,10 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public Map<Integer, Long> logEnds() {
         return loop.core().replicas().stream()
-                .map(ReplicaRoles::replica)
+                .map(roles -> roles.replica)
                 .collect(Collectors.toMap(
                         replica -> replica.partition,
-                        replica -> replica.log().last().index()));
+                        replica -> replica.log.last().index()));
     }
 
     @Override

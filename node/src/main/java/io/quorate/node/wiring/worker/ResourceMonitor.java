@@ -206,19 +206,19 @@ final class ResourceMonitor {
         if (effects != countedEffects || ++checksSinceCount >= MAX_CHECKS_PER_COUNT) {
             countedEffects = effects;
             checksSinceCount = 0;
-            totals = loop.core().memory().limit(options.memory().tableBytes());
-            loop.core().memory().evict(totals.tableBytes() - options.memory().cacheBytes());
+            totals = loop.core().memory.limit(options.memory().tableBytes());
+            loop.core().memory.evict(totals.tableBytes() - options.memory().cacheBytes());
             writtenBytes = loop.core().writtenBytes();
             if (System.nanoTime() - discardNanos > UNUSED_MEMORY_NANOS) {
                 discardNanos = System.nanoTime();
-                loop.core().memory().discardUnused();
+                loop.core().memory.discardUnused();
             }
         }
     }
 
     /** An input while a checkpoint runs would cause another iteration and check, and so a busy loop. */
     private void checkSizes() {
-        if (!loop.core().checkpoint().canStart()) {
+        if (!loop.core().checkpoint.canStart()) {
             return;
         }
         if (compaction == Compaction.FLUSHING) {
@@ -295,7 +295,7 @@ final class ResourceMonitor {
             publish(gauge.awaited());
             core.checkpoint(loop.now());
         });
-        await(() -> !loop.core().checkpoint().isRunning(), limitNanos);
+        await(() -> !loop.core().checkpoint.isRunning(), limitNanos);
     }
 
     private void await(BooleanSupplier condition, long limitNanos) {

@@ -61,7 +61,7 @@ public final class Coordinator implements LeaderComponent {
     private final TransactionLog log;
     private final Map<TransactionId, TransactionPlan> active = new LinkedHashMap<>();
     private final Map<TransactionId, Decided> decisions = new LinkedHashMap<>();
-    private final Pauses pauses;
+    public final Pauses pauses;
     private final List<Decided> finished = new ArrayList<>();
     private List<Runnable> retries = new ArrayList<>();
     private long dueNanos = Long.MAX_VALUE;
@@ -76,16 +76,12 @@ public final class Coordinator implements LeaderComponent {
         this.context = leader.worker();
         this.openEntry = leader.openEntry();
         this.log = log;
-        this.pauses = new Pauses(context, leader.term().number(), active.values());
+        this.pauses = new Pauses(context, leader.term().number, active.values());
     }
 
     /** @param maxReadBytes the limit on the values that it reads */
     public Transaction newTransaction(TransactionPlan plan, long deadlineNanos, long maxReadBytes) {
         return new Transaction(leader, this, plan, deadlineNanos, maxReadBytes);
-    }
-
-    public Pauses pauses() {
-        return pauses;
     }
 
     public int decisions() {
@@ -105,7 +101,7 @@ public final class Coordinator implements LeaderComponent {
 
     /** Starts an attempt, which must be {@linkplain #end ended}. */
     TransactionId begin(TransactionPlan plan) {
-        TransactionId id = new TransactionId(replica.partition, leader.term().number(), ++lastNumber);
+        TransactionId id = new TransactionId(replica.partition, leader.term().number, ++lastNumber);
         active.put(id, plan);
         return id;
     }
@@ -172,7 +168,7 @@ public final class Coordinator implements LeaderComponent {
 
     /** Removes the decisions that all participants have applied, if that costs no entry of its own. */
     public void flush() {
-        if (!finished.isEmpty() && !openEntry.openChanges().isEmpty()) {
+        if (!finished.isEmpty() && !openEntry.changes.isEmpty()) {
             forget();
         }
     }
@@ -188,7 +184,7 @@ public final class Coordinator implements LeaderComponent {
     /** Needs no lease: no later leader can commit an attempt of this term or an earlier one that this log lacks. */
     public void mayRelease(Origin origin, TransactionId id) {
         boolean hasAborted = !decisions.containsKey(id)
-                && context.rules.presumesAbort(id.term(), leader.term().number(), active.containsKey(id));
+                && context.rules.presumesAbort(id.term(), leader.term().number, active.containsKey(id));
         replica.reply(origin, hasAborted ? TransactionReply.DONE : TransactionReply.REFUSED);
     }
 

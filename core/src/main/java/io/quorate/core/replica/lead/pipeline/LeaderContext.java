@@ -33,12 +33,12 @@ public record LeaderContext(
 
     public static LeaderContext of(Replica replica, WorkerContext worker, Quorum quorum, TransactionCounts counts) {
         LongLocks longLocks = new LongLocks(
-                replica.partition, quorum.term.number(), replica.responder(), worker, quorum.stall::isStalled);
+                replica.partition, quorum.term.number, replica.responder, worker, quorum.stall::isStalled);
         return new LeaderContext(
                 replica,
                 worker,
                 quorum.term,
-                new OpenEntry(replica, worker, quorum.term.number()),
+                new OpenEntry(replica, worker, quorum.term.number),
                 quorum.lease,
                 new Locks(replica.partition, worker, counts, longLocks),
                 longLocks,

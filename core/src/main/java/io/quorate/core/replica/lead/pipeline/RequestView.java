@@ -140,13 +140,13 @@ public final class RequestView implements PartitionView {
 
     /** Whether the key is in a partition that this view can tell nothing about. It then reads as absent. */
     private boolean isUnknown(Bytes key) {
-        return transaction != null && transaction.plan().partitionOf(key) != replica.partition;
+        return transaction != null && transaction.plan.partitionOf(key) != replica.partition;
     }
 
     @Override
     public boolean areTogether(Bytes one, Bytes other) {
         return transaction == null
-                || transaction.plan().partitionOf(one) == transaction.plan().partitionOf(other);
+                || transaction.plan.partitionOf(one) == transaction.plan.partitionOf(other);
     }
 
     @Override
@@ -209,12 +209,12 @@ public final class RequestView implements PartitionView {
 
     @Override
     public boolean mayBeWatched(Bytes key) {
-        return remote.has(key) || openEntry.removals().mayBeWatched(key);
+        return remote.has(key) || openEntry.removals.mayBeWatched(key);
     }
 
     @Override
     public Revision lastRemoval(Bytes key) {
-        return remote.has(key) ? remote.lastRemoval(key) : openEntry.removals().lastOf(key);
+        return remote.has(key) ? remote.lastRemoval(key) : openEntry.removals.lastOf(key);
     }
 
     @Override
@@ -232,7 +232,7 @@ public final class RequestView implements PartitionView {
         if (expiresMillis > openEntry.logTimeMillis()) {
             return false;
         }
-        if (expiresMillis > replica.table().logTimeMillis()) {
+        if (expiresMillis > replica.table.logTimeMillis()) {
             // Log time must reach the expiry before a client sees it, or a later leader could return the key again.
             requiredIndex = openEntry.advanceTimeTo(expiresMillis);
         }
@@ -244,7 +244,7 @@ public final class RequestView implements PartitionView {
         var request = new ScanRequest(replica.partition, prefix, from, limit, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
         hasListed = true;
         ScannedKeys keys = pages.get(request);
-        if (keys == null || !keys.catchUp(replica.log(), openEntry.openChanges())) {
+        if (keys == null || !keys.catchUp(replica.log, openEntry.changes)) {
             missedPage = missedPage == null ? request : missedPage;
             return Page.EMPTY;
         }
@@ -284,7 +284,7 @@ public final class RequestView implements PartitionView {
             miss(at);
             return Optional.empty();
         }
-        replica.table().loaded(at.space(), at.key(), now.get().record());
+        replica.table.loaded(at.space(), at.key(), now.get().record());
         return keep(at, now.get().record());
     }
 
@@ -363,8 +363,8 @@ public final class RequestView implements PartitionView {
         if (request != null) {
             missedPage = null;
             loading++;
-            long applied = replica.table().applied().index();
-            replica.storeReads()
+            long applied = replica.table.applied().index();
+            replica.storeReads
                     .scan(
                             request,
                             Bytes.EMPTY,
@@ -414,7 +414,7 @@ public final class RequestView implements PartitionView {
      * of a frozen memtable can, because a later flush waits for these loads. So this takes one pass for each flush.
      */
     private void revalidate() {
-        Optional<FrozenTable> newest = replica.table().newestUnflushed();
+        Optional<FrozenTable> newest = replica.table.newestUnflushed();
         if (newest.isEmpty() || newest.get() == revalidated) {
             return;
         }

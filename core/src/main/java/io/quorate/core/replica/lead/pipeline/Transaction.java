@@ -71,7 +71,7 @@ public final class Transaction {
     private final Coordinator coordinator;
     private final int ownPartition;
     private final WorkerContext context;
-    private final TransactionPlan plan;
+    public final TransactionPlan plan;
     private final long deadlineNanos;
     private final long maxReadBytes;
     private Runnable onReady = () -> {};
@@ -97,10 +97,6 @@ public final class Transaction {
         this.plan = plan;
         this.deadlineNanos = deadlineNanos - Math.clamp((deadlineNanos - context.nanos()) / 8, 0, MAX_MARGIN_NANOS);
         this.maxReadBytes = maxReadBytes;
-    }
-
-    public TransactionPlan plan() {
-        return plan;
     }
 
     /** Whether the request can be evaluated. The transaction must then be {@linkplain #end ended}. */
@@ -130,7 +126,7 @@ public final class Transaction {
 
     private void start() {
         stop(false);
-        Pauses pauses = coordinator.pauses();
+        Pauses pauses = coordinator.pauses;
         if (leader.term().hasEnded()) {
             onReady.run();
         } else if (context.nanos() >= deadlineNanos || attempts == MAX_ATTEMPTS) {

@@ -103,8 +103,8 @@ public final class WriteLimits {
                     Problem.NO_QUORUM,
                     "fewer than %d of %d replicas of partition %d can be reached%s"
                             .formatted(
-                                    quorum.term.configuration().writeQuorum(),
-                                    quorum.term.configuration().members().size(),
+                                    quorum.term.configuration.writeQuorum(),
+                                    quorum.term.configuration.members().size(),
                                     replica.partition,
                                     Responder.SEE_STATUS));
         }
@@ -114,7 +114,7 @@ public final class WriteLimits {
                     "worker %s is short of memory until it has flushed to its store".formatted(context.self.worker()));
         }
         boolean full = pressure.logIsFull()
-                || replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()
+                || replica.storeReads.loadsInFlight() >= context.settings.maxWaiting()
                 || replica.uncommittedBytes() > context.settings.maxUncommittedBytes();
         return full
                 ? notApplied(Problem.OVERLOADED, "too many writes are queued in partition " + replica.partition)

@@ -66,7 +66,7 @@ public final class Counts {
     }
 
     private void read(PendingRead<ClientRequest.Count> count) {
-        KeyTable table = replica.table();
+        KeyTable table = replica.table;
         Revision applied = table.applied().revision();
         long freezes = table.freezes();
         if (leader.term().hasEnded()) {
@@ -77,7 +77,7 @@ public final class Counts {
             // A flush or a walk changes the sizes without an entry.
             boolean isStable = table.newestUnflushed().isEmpty()
                     && !leader.worker().redis().isCounting(replica.partition);
-            replica.storeReads()
+            replica.storeReads
                     .count(
                             counts -> {
                                 if (isStable && counts.isPresent()) {
@@ -103,11 +103,11 @@ public final class Counts {
 
     /** Flushes a memtable with many keys, unless the store is still busy with the last one. */
     public void flushEarly() {
-        int changed = replica.table().activeKeys();
+        int changed = replica.table.activeKeys();
         if (changed > EARLY_FLUSH_KEYS
                 && leader.worker().nanos() - nextEarlyFlushNanos >= 0
-                && replica.table().newestUnflushed().isEmpty()) {
-            replica.storeReads().countStored(counts -> judgeLastFlush(counts.orElse(List.of()), changed));
+                && replica.table.newestUnflushed().isEmpty()) {
+            replica.storeReads.countStored(counts -> judgeLastFlush(counts.orElse(List.of()), changed));
             replica.flush();
         }
     }

@@ -41,7 +41,7 @@ final class PendingRead<R extends ClientRequest> {
 
     void respond(ClientReply reply) {
         onEnd.run();
-        leader.replica().responder().respond(origin, reply);
+        leader.replica().responder.respond(origin, reply);
     }
 
     void reject(Problem problem, String detail) {

@@ -21,6 +21,6 @@ public record Readers(Reads reads, Scans scans, Counts counts, Watches watches, 
     }
 
     public List<LeaderComponent> components() {
-        return List.of(reads.awaitingLogTime, watches.polls(), feeds.polls());
+        return List.of(reads.awaitingLogTime, watches.polls, feeds.polls);
     }
 }

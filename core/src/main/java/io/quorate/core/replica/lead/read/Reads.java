@@ -45,13 +45,13 @@ public final class Reads {
         this.openEntry = leader.openEntry();
         String detail =
                 "the quorum of partition " + replica.partition + " did not confirm a key's latest change in time";
-        this.awaitingLogTime = new RequestQueue(context, replica.responder(), replica.term(), detail);
+        this.awaitingLogTime = new RequestQueue(context, replica.responder, replica.term(), detail);
     }
 
     public void read(Origin origin, ClientRequest.Read request, long deadlineNanos) {
         var read = new PendingRead<>(leader, origin, request, deadlineNanos, () -> {});
         int waiting = leader.lease().waiting() + awaitingLogTime.size();
-        if (waiting + replica.storeReads().loadsInFlight() >= context.settings.maxWaiting()) {
+        if (waiting + replica.storeReads.loadsInFlight() >= context.settings.maxWaiting()) {
             read.reject(Problem.OVERLOADED, "too many reads are queued in partition " + replica.partition);
             return;
         }
@@ -73,7 +73,7 @@ public final class Reads {
     }
 
     private boolean isResolving() {
-        return locks.releasedIndex() > replica.table().applied().index();
+        return locks.releasedIndex() > replica.table.applied().index();
     }
 
     /**
@@ -107,13 +107,13 @@ public final class Reads {
 
     private void lookUp(PendingRead<ClientRequest.Read> read) {
         Bytes key = read.request.request().key();
-        LogPosition applied = replica.table().applied();
-        long logTime = replica.table().logTimeMillis();
-        switch (replica.table().lookup(Space.KEYS, key)) {
+        LogPosition applied = replica.table.applied();
+        long logTime = replica.table.logTimeMillis();
+        switch (replica.table.lookup(Space.KEYS, key)) {
             case Lookup.Found found -> valueRead(read, Optional.of(found.record()), applied, logTime);
             case Lookup.Absent _ -> valueRead(read, Optional.empty(), applied, logTime);
             case Lookup.NotInMemory _ ->
-                replica.storeReads()
+                replica.storeReads
                         .load(Space.KEYS, key, value -> valueRead(read, value, applied, logTime), read::notLeader);
         }
     }
@@ -150,7 +150,7 @@ public final class Reads {
 
     private ReadOutcome outcome(Optional<Record> value, ReadOutcome.Served served) {
         return value.<ReadOutcome>map(record -> new ReadOutcome.Found(
-                        replica.clock().offset().toWallTime(StoredCollection.summarize(record)), served))
+                        replica.clock.offset().toWallTime(StoredCollection.summarize(record)), served))
                 .orElseGet(() -> new ReadOutcome.Missing(served));
     }
 
@@ -163,6 +163,6 @@ public final class Reads {
 
     /** Retries the lookups whose entry has been applied. */
     public void advanced() {
-        awaitingLogTime.resumeUpTo(replica.table().applied().index());
+        awaitingLogTime.resumeUpTo(replica.table.applied().index());
     }
 }

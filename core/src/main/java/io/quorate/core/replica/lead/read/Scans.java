@@ -65,9 +65,9 @@ public final class Scans {
             scan.reject(Problem.CONDITION_FAILED, "partition " + replica.partition + " takes part in transactions");
             return;
         }
-        LogPosition applied = replica.table().applied();
+        LogPosition applied = replica.table.applied();
         Consumer<ScannedPage> onScanned = page -> found(scan, arrivedMillis, page, applied);
-        replica.storeReads().scan(scan.request.request(), scan.request.pattern(), onScanned, scan::notLeader);
+        replica.storeReads.scan(scan.request.request(), scan.request.pattern(), onScanned, scan::notLeader);
     }
 
     private void found(
@@ -83,7 +83,7 @@ public final class Scans {
     }
 
     private ClientReply reply(ScannedPage page, ReadOutcome.Served served) {
-        ClockOffset offset = replica.clock().offset();
+        ClockOffset offset = replica.clock.offset();
         List<KeyedRecord> records = offset.isNone()
                 ? page.records()
                 : page.records().stream().map(offset::toWallTime).toList();

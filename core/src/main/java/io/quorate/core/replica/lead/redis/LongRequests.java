@@ -156,7 +156,7 @@ public final class LongRequests implements LeaderComponent {
         }
         boolean mayHaveSearched = wanted.prefix().isPresent()
                 && !batch.scripts().isEmpty()
-                && (searches.indexes().isActive()
+                && (searches.indexes.isActive()
                         || wanted.prefix().equals(withListing(wanted, batch).prefix()));
         return mayHaveSearched || commands.stream().anyMatch(SearchEngine::usesIndex);
     }
@@ -190,10 +190,10 @@ public final class LongRequests implements LeaderComponent {
         leader.openEntry().close();
         leader.openEntry().add(new Change.Time());
         leader.openEntry().close();
-        Entry start = replica.log().entryAt(replica.log().last().index());
+        Entry start = replica.log.entryAt(replica.log.last().index());
         List<Claim> others = awaitsSources() ? leader.locks().others(start.index()) : List.of();
         Removals removals = context.rules.enforces(Rule.LONG_REQUEST_SEES_REMOVALS)
-                ? leader.openEntry().removals()
+                ? leader.openEntry().removals
                 : new Removals(start.term());
         // The keys of a long WATCH are too many to be registered on the event loop.
         if (request.batch().atomicCommands().getFirst() instanceof Arguments command
@@ -237,14 +237,14 @@ public final class LongRequests implements LeaderComponent {
      */
     private void evaluate(Run run) {
         var start = new Effect.RunTask(replica.partition, run.task);
-        if (replica.table().unflushedBytes() <= context.settings.appendBytes()
+        if (replica.table.unflushedBytes() <= context.settings.appendBytes()
                 || run.request.pending().view.hasListed()) {
             replica.flush();
-            replica.store().submit(start);
+            replica.store.submit(start);
         } else {
             replica.flush(() -> {
-                run.task.overlay(replica.table().frozenRange());
-                replica.store().submit(start);
+                run.task.overlay(replica.table.frozenRange());
+                replica.store.submit(start);
             });
         }
     }
@@ -254,17 +254,17 @@ public final class LongRequests implements LeaderComponent {
             giveBack(run);
         } else if (runs.contains(run)) {
             run.indexes = update.get();
-            searches.indexes().pin(update.get(), run);
+            searches.indexes.pin(update.get(), run);
             resume(run);
         }
     }
 
     private void resume(Run run) {
         if (run.hasSnapshot && run.indexes != null) {
-            run.task.queries().attach(run.indexes.view().orElseThrow(), searches.mayAwaitBuild());
+            run.task.queries.attach(run.indexes.view().orElseThrow(), searches.mayAwaitBuild());
             // The task reads the view until it ends, which can be after its request was released.
-            searches.indexes().pin(run.indexes, run.task);
-            replica.store().submit(new Effect.RunTask(replica.partition, run.task));
+            searches.indexes.pin(run.indexes, run.task);
+            replica.store.submit(new Effect.RunTask(replica.partition, run.task));
         }
     }
 
@@ -292,7 +292,7 @@ public final class LongRequests implements LeaderComponent {
             resume(run);
         } else if (result == null) {
             giveBack(run);
-        } else if (run.task.queries().isPostponed() && context.search().isPresent()) {
+        } else if (run.task.queries.isPostponed() && context.search().isPresent()) {
             runAgain(run, withListing(declaredBy(run.request.batch()), run.request.batch()));
         } else if (run.sharesMemory && result.lacksMemory()) {
             runAgain(run, Claim.toClear());
@@ -373,8 +373,8 @@ public final class LongRequests implements LeaderComponent {
     private void release(Run run) {
         runs.remove(run);
         locks.release(run.index);
-        searches.indexes().unpin(run);
-        replica.store().submit(new Effect.ReleaseTask(replica.partition, run.task));
+        searches.indexes.unpin(run);
+        replica.store.submit(new Effect.ReleaseTask(replica.partition, run.task));
     }
 
     @Override

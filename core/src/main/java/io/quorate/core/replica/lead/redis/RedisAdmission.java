@@ -103,7 +103,7 @@ public final class RedisAdmission {
                 + shared.searches().waitingWriters()
                 + shared.limits().sizes.waiting();
         int reading =
-                replica.storeReads().loadsInFlight() + replica.storeReads().scansInFlight();
+                replica.storeReads.loadsInFlight() + replica.storeReads.scansInFlight();
         if (waiting + reading >= context.settings.maxWaiting()) {
             replica.reply(
                     origin,

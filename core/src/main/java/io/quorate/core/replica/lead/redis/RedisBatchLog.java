@@ -46,7 +46,7 @@ final class RedisBatchLog implements ChangeSink {
     private final WorkerContext context;
     private final RedisBatch request;
     private final RequestView view;
-    private final List<Reply> replies;
+    final List<Reply> replies;
     private long replyBytes;
     private long changedBytes;
 
@@ -257,10 +257,6 @@ final class RedisBatchLog implements ChangeSink {
         openEntry.putSystem(recordId(), encoded, openEntry.logTimeMillis() + context.settings.idempotencyMillis());
         lastIndex = openEntry.index();
         recordedUpTo(end);
-    }
-
-    List<Reply> replies() {
-        return replies;
     }
 
     long replyBytes() {

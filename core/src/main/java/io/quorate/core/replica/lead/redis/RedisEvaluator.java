@@ -163,29 +163,29 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         if (isReplayed && log.hasNext() && lacksRemoteKeys()) {
             return Next.ACQUIRE;
         }
-        if (isReplayed && log.hasNext() && log.replies().isEmpty() && CopyRequests.includes(log.next())) {
+        if (isReplayed && log.hasNext() && log.replies.isEmpty() && CopyRequests.includes(log.next())) {
             return shared.copies().evaluate(detached(log, KeyspaceEvents.NONE), shared.waiters());
         }
         if (isReplayed
                 && log.hasNext()
-                && log.replies().isEmpty()
+                && log.replies.isEmpty()
                 && Searches.includes(log.next())
                 && shared.searches().mayHaveIndex(request.database(), view)) {
             return shared.searches().next(detached(log, KeyspaceEvents.NONE));
         }
         Optional<Next> wait = Optional.empty();
         while (log.hasNext()
-                && (log.replies().isEmpty() || !Searches.includes(log.next()))
+                && (log.replies.isEmpty() || !Searches.includes(log.next()))
                 && !CopyRequests.includes(log.next())
                 && wait.isEmpty()
-                && (transaction == null || log.replies().isEmpty())
+                && (transaction == null || log.replies.isEmpty())
                 && !view.hasMisses()
                 && log.replyBytes() < maxReplyBytes
-                && (log.replies().isEmpty() || !scheduler.isExhausted())
+                && (log.replies.isEmpty() || !scheduler.isExhausted())
                 && !log.isFull()) {
             wait = evaluateNext(log);
         }
-        if (!isReplayed || log.replies().isEmpty()) {
+        if (!isReplayed || log.replies.isEmpty()) {
             return wait.isPresent() ? wait.get() : load();
         }
         return finish(log);
@@ -197,7 +197,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         }
         log.finish();
         if (waiter != null) {
-            shared.waiters().attempted(waiter, log.replies().getFirst(), isLong);
+            shared.waiters().attempted(waiter, log.replies.getFirst(), isLong);
         }
         result = log;
         long index = waiter == null || context.rules.enforces(Rule.POP_AWAITS_COMMIT)
@@ -223,7 +223,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
             }
             return Optional.empty();
         }
-        if ((isLong && log.replies().isEmpty())
+        if ((isLong && log.replies.isEmpty())
                 || (mayBecomeLong() && context.redis().isLarge(log.next()))) {
             return view.hasMisses() ? Optional.empty() : Optional.of(runLong(log));
         }
@@ -261,7 +261,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 log.add(Errors.of(Problem.VALUE_TOO_LARGE, plan.excess().get()));
             }
             case TooLarge _ -> {
-                isLong = log.replies().isEmpty();
+                isLong = log.replies.isEmpty();
                 return Optional.of(new Next.AwaitTurn(Runnable::run));
             }
         }
@@ -383,7 +383,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     @Override
     public boolean needsLocks(Keyspace keyspace) {
         if (transaction != null) {
-            return transaction.plan().addUndeclared(keyspace.changes().usedKeys());
+            return transaction.plan.addUndeclared(keyspace.changes().usedKeys());
         }
         boolean waits = request.writes()
                 ? context.rules.enforces(Rule.WRITE_AWAITS_INTENTS)
@@ -432,12 +432,12 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         int acks = log.lastIndex() == 0
                 ? 0
                 : Math.max(
-                        leader.term().configuration().writeQuorum(),
+                        leader.term().configuration.writeQuorum(),
                         leader.term().acknowledgements(log.lastIndex()));
         RedisOutcome outcome =
-                waiter != null && BlockingCommand.isNullReply(log.replies().getFirst())
+                waiter != null && BlockingCommand.isNullReply(log.replies.getFirst())
                         ? new RedisOutcome.Blocked(waiter.ticket, waiter.nextAttempt, request.isRetry())
-                        : new RedisOutcome.Done(log.replies(), acks, log.publishedIndex(), request.isRetry());
+                        : new RedisOutcome.Done(log.replies, acks, log.publishedIndex(), request.isRetry());
         leader.replica().reply(origin, outcome);
     }
 
@@ -445,7 +445,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     protected void reject(Problem problem, String detail) {
         boolean isTooWide = transaction != null
                 && request.database().isSharded()
-                && transaction.plan().excess().isPresent();
+                && transaction.plan.excess().isPresent();
         leader.replica()
                 .reply(
                         origin,

@@ -116,7 +116,7 @@ public final class Searches implements LeaderComponent {
 
     private final LeaderContext leader;
     private final WorkerContext context;
-    private final ReplicaIndexes indexes;
+    final ReplicaIndexes indexes;
 
     /** All searches without a reply. Each is also in one of the collections below. */
     private final Set<Search> all = new LinkedHashSet<>();
@@ -235,10 +235,6 @@ public final class Searches implements LeaderComponent {
         return context.nanos() - buildNanos.orElse(context.nanos()) < MAX_BUILD_NANOS;
     }
 
-    ReplicaIndexes indexes() {
-        return indexes;
-    }
-
     /** Forms the next group or resumes the long requests, unless one of them or an update runs. */
     public void advance() {
         if (isTurnOfGroup || readers.isEmpty()) {
@@ -275,7 +271,7 @@ public final class Searches implements LeaderComponent {
         }
         groupIndex = leader.openEntry().lastAssignedIndex();
         indexes.reserve(true);
-        if (groupIndex <= leader.replica().table().applied().index()) {
+        if (groupIndex <= leader.replica().table.applied().index()) {
             reached();
         }
     }

@@ -284,10 +284,10 @@ public final class StagedWrites implements LeaderComponent {
         } else if (progress.isEmpty() && !staged.isEmpty()) {
             openEntry.add(new Change.Expire(Space.SYSTEM, SystemKeys.STAGED));
         }
-        long before = replica.log().last().index();
+        long before = replica.log.last().index();
         openEntry.close();
         long index = openEntry.lastAssignedIndex();
-        long bytes = replica.log().bytesAfter(before);
+        long bytes = replica.log.bytesAfter(before);
         staged = progress;
         isSuspended = progress.isEmpty();
         inFlightBytes += bytes;
