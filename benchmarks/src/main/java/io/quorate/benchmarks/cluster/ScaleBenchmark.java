@@ -94,8 +94,7 @@ public final class ScaleBenchmark implements Observer {
         await(this::isHealed, STEP_MILLIS);
         pass(SETTLE_MILLIS);
         results.accept(measure("none, for 10 s", () -> pass(10_000), false, () -> true));
-        int fairShare =
-                cluster.topology.partitions() * REPLICAS / (cluster.workers.size() + 1);
+        int fairShare = cluster.topology.partitions() * REPLICAS / (cluster.workers.size() + 1);
         results.accept(
                 measure("a worker is added", cluster::join, false, () -> replicasOfNewest() >= fairShare * 3 / 4));
         pass(SETTLE_MILLIS);

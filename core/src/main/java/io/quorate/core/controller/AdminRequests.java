@@ -112,7 +112,6 @@ final class AdminRequests {
     }
 
     private Stream<PendingChange> allPending() {
-        return Stream.concat(
-                Stream.of(upgrades.request, drains.request, salvage.request), pending.values().stream());
+        return Stream.concat(Stream.of(upgrades.request, drains.request, salvage.request), pending.values().stream());
     }
 }

@@ -71,8 +71,8 @@ final class SettingsRollout {
         }
         Workers workers = controller.workers;
         if (behind.stream()
-                .anyMatch(partition -> workers.canElect(partition)
-                        && controller.partitions.replacement.canProgress(partition))) {
+                .anyMatch(partition ->
+                        workers.canElect(partition) && controller.partitions.replacement.canProgress(partition))) {
             return "";
         }
         if (!behind.stream().allMatch(workers::canElect)) {

@@ -176,10 +176,5 @@ public interface WorkerService {
             int partitionsLed,
             boolean draining,
             SequencedMap<String, Boolean> checks,
-            Software software) {
-        /** Whether every check passes. */
-        public boolean ready() {
-            return checks.values().stream().allMatch(holds -> holds);
-        }
-    }
+            Software software) {}
 }

@@ -41,6 +41,7 @@ final class KeyOverlay {
     private Budget budget;
     /** The keys that the atomic command has used, in the order of first use. */
     final List<UsedKey> all = new ArrayList<>();
+
     private final UsedKey first = new UsedKey();
 
     /** Null until a key has to be searched among many. */

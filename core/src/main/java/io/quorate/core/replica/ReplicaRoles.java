@@ -204,8 +204,7 @@ public final class ReplicaRoles implements Replica.Role {
     @Override
     public void trimLog() {
         if (leader == null) {
-            replica.log
-                    .trim(replica.table.applied().index(), worker.memory().retainedBytes());
+            replica.log.trim(replica.table.applied().index(), worker.memory().retainedBytes());
         } else {
             leader.quorum.replicator.trimLog(storedBytes);
         }

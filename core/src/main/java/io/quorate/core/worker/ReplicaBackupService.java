@@ -4,7 +4,6 @@ import io.quorate.core.backup.Restore;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.SystemKeys;
 import io.quorate.core.message.BackupMessage;
-import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.MutableContext;
@@ -46,13 +45,12 @@ public final class ReplicaBackupService {
         Optional<Replica> intact = replica(partition).filter(held -> !held.isInstalling() && !held.isCorrupted());
         intact.ifPresent(replica -> {
             replica.flush();
-            replica.store
-                    .submit(new Effect.OpenBackupSnapshot(
-                            partition,
-                            requestId,
-                            replica.table.applied(),
-                            replica.table.logTimeMillis(),
-                            replica.table.clockOffset()));
+            replica.store.submit(new Effect.OpenBackupSnapshot(
+                    partition,
+                    requestId,
+                    replica.table.applied(),
+                    replica.table.logTimeMillis(),
+                    replica.table.clockOffset()));
         });
         return intact.isPresent();
     }

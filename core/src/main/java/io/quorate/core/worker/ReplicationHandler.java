@@ -94,8 +94,7 @@ final class ReplicationHandler {
     }
 
     private static Optional<Leader> leading(ReplicaRoles replica, Replication.Request request) {
-        return replica.leader()
-                .filter(leader -> leader.quorum.term.number == request.term() && leader.isEstablished());
+        return replica.leader().filter(leader -> leader.quorum.term.number == request.term() && leader.isEstablished());
     }
 
     void reply(Replication.Reply reply) {
@@ -103,8 +102,7 @@ final class ReplicationHandler {
         if (reply instanceof Replication.ChecksumReply digest) {
             replica.ifPresent(held -> held.consistencyCheck.leaderReplied(digest));
         } else {
-            replica.flatMap(ReplicaRoles::leader)
-                    .ifPresent(leader -> leader.quorum.handleReply(reply));
+            replica.flatMap(ReplicaRoles::leader).ifPresent(leader -> leader.quorum.handleReply(reply));
         }
     }
 }

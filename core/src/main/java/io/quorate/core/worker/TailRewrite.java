@@ -1,6 +1,5 @@
 package io.quorate.core.worker;
 
-import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.replica.Replicas;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.resource.Backpressure;

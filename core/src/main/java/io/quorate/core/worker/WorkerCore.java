@@ -216,8 +216,7 @@ public final class WorkerCore {
         context.at(now);
         gateway.linkUp(worker);
         replicas.all()
-                .forEach(replica -> replica.leader()
-                        .ifPresent(leader -> leader.quorum.replicator.linkUp(worker)));
+                .forEach(replica -> replica.leader().ifPresent(leader -> leader.quorum.replicator.linkUp(worker)));
     }
 
     /** The outbound connection to a worker broke; in-flight messages may be lost. */
@@ -503,8 +502,7 @@ public final class WorkerCore {
     public Map<Integer, MemoryRange> ranges(Bytes prefix, Bytes from, int limit) {
         Map<Integer, MemoryRange> known = new TreeMap<>();
         replicas.all()
-                .forEach(replica ->
-                        known.put(replica.partition, replica.replica.table.range(prefix, from, limit)));
+                .forEach(replica -> known.put(replica.partition, replica.replica.table.range(prefix, from, limit)));
         return known;
     }
 

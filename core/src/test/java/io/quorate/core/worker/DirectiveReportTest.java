@@ -110,9 +110,7 @@ class DirectiveReportTest {
         core.reports.lost();
 
         assertThat(core.reports.isFullReportDue()).isFalse();
-        assertThat(core.reports.take(10))
-                .extracting(PartitionReport::partition)
-                .containsExactly(1);
+        assertThat(core.reports.take(10)).extracting(PartitionReport::partition).containsExactly(1);
     }
 
     @Test

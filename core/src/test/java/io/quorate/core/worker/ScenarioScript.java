@@ -90,8 +90,7 @@ public final class ScenarioScript {
                 long bytes = Long.parseLong(words.next());
                 cluster.worker(id).act(core -> core.measured(0, bytes));
             }
-            case "evict" ->
-                cluster.worker(words.next()).act(core -> core.memory.evict(Long.MAX_VALUE));
+            case "evict" -> cluster.worker(words.next()).act(core -> core.memory.evict(Long.MAX_VALUE));
             case "clock" -> clock(words);
             case "checkpoint" -> cluster.worker(words.next()).act(core -> core.checkpoint(cluster.now()));
             case "repeat" -> repeat(words);

@@ -298,9 +298,7 @@ final class ScenarioWorker {
     }
 
     Optional<PartitionReport> report() {
-        return core == null
-                ? Optional.empty()
-                : core.reports.takeAll().stream().findFirst();
+        return core == null ? Optional.empty() : core.reports.takeAll().stream().findFirst();
     }
 
     private void execute(Effect effect) {

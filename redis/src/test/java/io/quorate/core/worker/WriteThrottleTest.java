@@ -27,8 +27,8 @@ class WriteThrottleTest extends RedisScenario {
         assertThat(millisToSet(LARGE)).isBetween(250, 270);
         assertThat(millisToSet("v".repeat(1_000))).isZero();
         cluster.worker("w1")
-                .act(core -> assertThat(core.memory.limit(1 << 30).throttledWrites())
-                        .isOne());
+                .act(core ->
+                        assertThat(core.memory.limit(1 << 30).throttledWrites()).isOne());
     }
 
     @Test

@@ -26,6 +26,7 @@ final class Loader {
     private final boolean loadsAll;
     /** Whether a reply shows all values of a path as a JSON array. The steps still use the first. */
     final boolean showsArrays;
+
     private final Budget budget;
     private final Budget.Scratch scratch;
     private final List<Field> fields = new ArrayList<>();

@@ -42,9 +42,11 @@ public final class CommittedLog {
     public final List<StateKey> keys = new ArrayList<>();
     /** The keys that re-executed writes may have changed. A call with two effects is not linearizable. */
     public final Set<Bytes> reexecutedKeys = new TreeSet<>();
+
     private final Map<StateKey, NavigableMap<Long, Optional<Record>>> versions = new HashMap<>();
     /** The idempotency keys and sessions that remain after the whole log is applied. */
     final Set<StateKey> idempotencyRecords = new TreeSet<>();
+
     private final Set<Bytes> executed = new HashSet<>();
     private final Set<Bytes> reexecuted = new HashSet<>();
     private final TreeMap<Long, KeyRanges> cleared = new TreeMap<>();

@@ -251,8 +251,7 @@ public final class ReplicaChecks {
         CommittedLog log = committed(replica.partition());
         log.keys.forEach(stateKey -> checkState(worker, replica, stateKey));
         pages.get(replica.partition()).checkStore(worker);
-        if (replica.applied().index() == log.last()
-                && replica.idempotencyRecords() != log.idempotencyRecords.size()) {
+        if (replica.applied().index() == log.last() && replica.idempotencyRecords() != log.idempotencyRecords.size()) {
             throw new Violation(
                     Invariant.STATE_FOLLOWS_FROM_LOG,
                     "%s: partition %d counts %d idempotency keys at %s, but the log leaves %d"

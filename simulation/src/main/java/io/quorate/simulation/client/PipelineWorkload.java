@@ -159,8 +159,7 @@ final class PipelineWorkload extends FeatureClient {
 
     /** Changes the setting for keyspace notifications. */
     private void configure(RedisLog log, SimulatedWorker worker) {
-        var events =
-                new KeyspaceEvents(time.any(List.of("xE", "")), time.random.nextInt(1, MAX_TTL_MILLIS));
+        var events = new KeyspaceEvents(time.any(List.of("xE", "")), time.random.nextInt(1, MAX_TTL_MILLIS));
         redis.sendUnchecked(log, worker, events.toAtomicCommand(), true, _ -> {
             if (log.log
                     .state(Space.SYSTEM, SystemKeys.NOTIFICATIONS, log.log.last())

@@ -53,14 +53,13 @@ public final class ResponseChecks {
     }
 
     private void notApplied(PendingCall call, Outcome.NotApplied rejection) {
-        cluster.coverage
-                .record(
-                        switch (rejection.problem()) {
-                            case DISK_FULL -> Coverage.RareEvent.REJECTED_DISK_FULL;
-                            case IDEMPOTENCY_FULL -> Coverage.RareEvent.IDEMPOTENCY_FULL;
-                            case SESSION_ENDED -> Coverage.RareEvent.SESSION_ENDED;
-                            default -> Coverage.RareEvent.WRITE_REJECTED;
-                        });
+        cluster.coverage.record(
+                switch (rejection.problem()) {
+                    case DISK_FULL -> Coverage.RareEvent.REJECTED_DISK_FULL;
+                    case IDEMPOTENCY_FULL -> Coverage.RareEvent.IDEMPOTENCY_FULL;
+                    case SESSION_ENDED -> Coverage.RareEvent.SESSION_ENDED;
+                    default -> Coverage.RareEvent.WRITE_REJECTED;
+                });
         if (call.attempt() == 1) {
             rejected.add(call);
         }

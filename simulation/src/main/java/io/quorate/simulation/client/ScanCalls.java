@@ -4,7 +4,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
-import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
@@ -130,7 +129,8 @@ final class ScanCalls {
                     Invariant.STATE_FOLLOWS_FROM_LOG,
                     "%s returned %s, but the log implies %s".formatted(scan, counted, expected.counts()));
         }
-        ResponseChecks.checkFreshness(scan, scan.establishedTerm(), scan.acknowledgedIndex(), counted.applied(), counted);
+        ResponseChecks.checkFreshness(
+                scan, scan.establishedTerm(), scan.acknowledgedIndex(), counted.applied(), counted);
     }
 
     private void check(Scan scan, ScanOutcome.Page page) {

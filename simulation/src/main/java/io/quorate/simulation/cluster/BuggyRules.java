@@ -1,9 +1,6 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.api.Revision;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.log.Entry;
 import io.quorate.core.message.Directive;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.rules.Rules;

@@ -33,13 +33,15 @@ public enum InjectedBug {
     DAMAGED_IS_ABSENT("unreadable records are treated as absent"),
     SNAPSHOT_FORGETS_REPEATS("snapshots omit idempotency records"),
     EXPIRY_BY_LOCAL_CLOCK(Rule.EXPIRY_AWAITS_LOG_TIME, "the leader expires keys by its own clock instead of log time"),
-    TERM_BEGINS_AT_WALL_CLOCK(Rule.LEADER_CONTINUES_LOG_TIME, "a new leader sets log time from its wall clock, even after a clock step"),
+    TERM_BEGINS_AT_WALL_CLOCK(
+            Rule.LEADER_CONTINUES_LOG_TIME, "a new leader sets log time from its wall clock, even after a clock step"),
     BATCH_HALF_APPLIED(Rule.ONE_ENTRY_PER_WRITE, "the commands of an atomic write are logged as separate entries"),
     SESSION_FORGETS_LOWEST("a delayed write can lower a session's lowest sequence number"),
     ENDED_SESSION_WRITES(Rule.SESSION_ENDS_BY_LOG_TIME, "an expired session accepts writes until it is removed"),
     WATCH_SKIPS_AT_LEADER_CHANGE("watches skip the entries before a new leader's term"),
     WATCH_SHOWS_UNCOMMITTED(Rule.WATCH_AWAITS_COMMIT, "watches deliver uncommitted entries"),
-    WATCH_HIDES_THAT_IT_IS_GONE(Rule.WATCH_NEEDS_RETAINED_ENTRIES, "a watch silently skips changes that are no longer retained"),
+    WATCH_HIDES_THAT_IT_IS_GONE(
+            Rule.WATCH_NEEDS_RETAINED_ENTRIES, "a watch silently skips changes that are no longer retained"),
     WATCH_PASSES_OVER_A_CLEAR(Rule.CLEAR_ENDS_WATCHES, "a watch silently continues after a partition is cleared"),
     SCRIPT_APPLIED_TWICE(
             Rule.RETRY_REUSES_REPLIES,
@@ -104,7 +106,9 @@ public enum InjectedBug {
     LOCKS_IN_ANY_ORDER("transactions wait for partitions in different orders, and can deadlock"),
     LISTING_WITHOUT_PAUSE(Rule.LISTING_PAUSES_TRANSACTIONS, "a listing does not pause the transactions on its keys"),
     COUNT_WITHOUT_MEMTABLES(Rule.COUNT_INCLUDES_MEMTABLES, "a key count omits the changes that are not flushed"),
-    FRESH_BY_TIME_ALONE(Rule.FRESHNESS_AWAITS_APPLY, "a replica counts as fresh after any recent leader reply, whatever it has applied"),
+    FRESH_BY_TIME_ALONE(
+            Rule.FRESHNESS_AWAITS_APPLY,
+            "a replica counts as fresh after any recent leader reply, whatever it has applied"),
     LONG_REQUEST_LOCKS_NOTHING(Rule.LONG_REQUEST_LOCKS_KEYS, "other requests use the keys that a long request changes"),
     LONG_REQUEST_READS_LOCKED_KEYS(
             Rule.LONG_REQUEST_AWAITS_SOURCES, "a long request reads keys that another request is changing"),

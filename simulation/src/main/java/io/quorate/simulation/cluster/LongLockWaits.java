@@ -7,12 +7,9 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.replica.lock.Claim;
-import io.quorate.simulation.machine.Timeline;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Observes which requests wait for the locks of long requests. With the simulation's small limits on the log, a long write
@@ -100,7 +97,9 @@ public final class LongLockWaits {
     }
 
     private boolean isBlocked(Wait wait) {
-        return cluster.workers.stream().flatMap(worker -> worker.core().stream()).flatMap(core -> ReplicaInspector.all(core).stream())
+        return cluster.workers.stream()
+                .flatMap(worker -> worker.core().stream())
+                .flatMap(core -> ReplicaInspector.all(core).stream())
                 .anyMatch(replica -> wait.claims.containsKey(replica.partition())
                         && replica.longRequestBlocks(wait.claims.get(replica.partition())));
     }

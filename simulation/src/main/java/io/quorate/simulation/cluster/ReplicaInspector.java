@@ -1,10 +1,10 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.core.controller.state.PartitionState;
-import io.quorate.core.controller.state.ClusterState;
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
+import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.ReplicaRoles;
@@ -76,7 +76,12 @@ public final class ReplicaInspector {
         return switch (step) {
             case LEADING -> established();
             case BEFORE_BARRIER -> leads() && !established();
-            case SUPERSEDED -> leads() && state.partition(partition()).map(PartitionState::term).orElse(0L) > term();
+            case SUPERSEDED ->
+                leads()
+                        && state.partition(partition())
+                                        .map(PartitionState::term)
+                                        .orElse(0L)
+                                > term();
             case FOLLOWING -> !leads();
             case UNCOMMITTED_TAIL -> last().index() > applied().index();
             case LEASE_GRANTED -> roles.fencing.hasPromised();

@@ -1,13 +1,11 @@
 package io.quorate.simulation.cluster;
 
-import java.util.HashMap;
-import java.util.Map;
-import io.quorate.api.Record;
 import io.quorate.api.Bytes;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioner;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Problem;
+import io.quorate.api.Record;
 import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
@@ -26,7 +24,9 @@ import io.quorate.simulation.machine.StateKey;
 import io.quorate.simulation.machine.Timeline;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -48,6 +48,7 @@ public final class SimulatedCluster {
     public final SimulatedControllers controllers;
     /** Present if the cluster grows by itself. */
     public final Optional<SimulatedNodes> nodes;
+
     public final Releases releases;
     public final Coverage coverage = new Coverage();
     public final LongLockWaits longLockWaits = new LongLockWaits(this);

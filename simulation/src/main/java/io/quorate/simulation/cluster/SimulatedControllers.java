@@ -154,12 +154,11 @@ public final class SimulatedControllers {
             minSurvivingLength = committed.size();
             cluster.coverage.record(Coverage.RareEvent.SALVAGED);
         }
-        cluster.releases
-                .checkReadBy(
-                        Stream.concat(ids().stream(), committedState().workers().keySet().stream()),
-                        Math.max(
-                                committedState().level(),
-                                MetadataCodec.decodeCommand(entry.bytes()).level()));
+        cluster.releases.checkReadBy(
+                Stream.concat(ids().stream(), committedState().workers().keySet().stream()),
+                Math.max(
+                        committedState().level(),
+                        MetadataCodec.decodeCommand(entry.bytes()).level()));
         cluster.observer().onMetadataCommitted(changes);
     }
 
@@ -223,16 +222,15 @@ public final class SimulatedControllers {
         List<SimulatedController> next = new ArrayList<>(controllers);
         next.removeAll(leaving);
         next.addAll(added);
-        Function<SimulatedController, Software> releaseOf = each -> cluster.hasBug(InjectedBug.GROUP_COUNTS_THE_DEAD)
-                ? cluster.releases.of(each.id)
-                : release(each);
+        Function<SimulatedController, Software> releaseOf = each ->
+                cluster.hasBug(InjectedBug.GROUP_COUNTS_THE_DEAD) ? cluster.releases.of(each.id) : release(each);
         boolean atOnce = cluster.hasBug(InjectedBug.GROUP_CHANGES_AT_ONCE) && started && joining > 1;
         if (!atOnce && problemWith(releasesOf(next, releaseOf)).isPresent()) {
             added.forEach(SimulatedController::crash);
             return;
         }
-        cluster.coverage
-                .record(joining > 0 ? Coverage.RareEvent.CONTROLLER_ADDED : Coverage.RareEvent.CONTROLLER_REMOVED);
+        cluster.coverage.record(
+                joining > 0 ? Coverage.RareEvent.CONTROLLER_ADDED : Coverage.RareEvent.CONTROLLER_REMOVED);
         commitMembers(next);
     }
 

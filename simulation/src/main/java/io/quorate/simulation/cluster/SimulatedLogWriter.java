@@ -1,15 +1,10 @@
 package io.quorate.simulation.cluster;
 
-import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.context.Effect;
-import io.quorate.core.worker.WorkerCore;
 import io.quorate.core.worker.health.HealthMonitor;
-import io.quorate.simulation.machine.SimulatedDisk;
 import io.quorate.simulation.machine.Timeline;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /** Syncs a worker's log one block at a time. A block contains the records appended before its write started. */
 final class SimulatedLogWriter {

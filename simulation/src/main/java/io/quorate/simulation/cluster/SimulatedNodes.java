@@ -166,11 +166,10 @@ public final class SimulatedNodes {
                     ? change.apply()
                     : Optional.of("The controller is no longer active.");
             if (problem.isPresent() || isLate) {
-                cluster.coverage
-                        .record(
-                                problem.isPresent()
-                                        ? GrowthEvent.VOTE_CHANGE_FAILED
-                                        : GrowthEvent.VOTE_CHANGE_SURVIVED_FAILOVER);
+                cluster.coverage.record(
+                        problem.isPresent()
+                                ? GrowthEvent.VOTE_CHANGE_FAILED
+                                : GrowthEvent.VOTE_CHANGE_SURVIVED_FAILOVER);
             }
             proposer.deliverLater(100, new ControllerInput.VotersObserved(new TreeSet<>(group.ids())));
             proposer.deliverLater(100, new ControllerInput.VoteChanged(epoch, problem));

@@ -10,11 +10,8 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
-import io.quorate.simulation.machine.SimulatedDisk;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** Gives one process of a worker the production Lua engine, and a store whose reads often would block. */
 public final class SimulatedRedis implements RedisEnvironment {

@@ -202,8 +202,7 @@ final class SimulatedStore {
         worker.whileAlive(
                 Math.max(
                         cluster.tasksHeldUntilNanos - time.nanos(),
-                        time.random
-                                .nextLong(time.chance(SLOW_TASKS) ? MAX_SLOW_TASK_NANOS : MAX_SLOW_LOAD_NANOS / 10)),
+                        time.random.nextLong(time.chance(SLOW_TASKS) ? MAX_SLOW_TASK_NANOS : MAX_SLOW_LOAD_NANOS / 10)),
                 () -> worker.submit(core -> core.taskEnded(partition, task, worker.now())));
     }
 

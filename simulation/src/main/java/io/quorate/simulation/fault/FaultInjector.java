@@ -83,9 +83,8 @@ public final class FaultInjector {
             time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.empty()));
             injectIntoCluster(kind, random);
         } else {
-            cluster.coverage
-                    .recordFault(
-                            kind, worker.member(), worker.core(), worker.disk().hasUnsynced(), state);
+            cluster.coverage.recordFault(
+                    kind, worker.member(), worker.core(), worker.disk().hasUnsynced(), state);
             time.publish(new Event.FaultInjected(planned.number(), kind.cliName(), Optional.of(worker.id)));
             injectIntoWorker(kind, worker, random);
         }

@@ -168,8 +168,7 @@ public final class Operator {
             // A removed worker that returns is drained when it registers, and a paused controller may hold a request.
             return drained.isEmpty()
                     && (cluster.nodes.isEmpty() || (active().isPresent() && quietPolls.incrementAndGet() > 1))
-                    && controllers.committedState().workers().size()
-                            == cluster.workers.size();
+                    && controllers.committedState().workers().size() == cluster.workers.size();
         });
     }
 

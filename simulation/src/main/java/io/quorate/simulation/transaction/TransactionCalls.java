@@ -80,8 +80,8 @@ public final class TransactionCalls extends FeatureClient {
         this.history = new SerialHistory(cluster, invariants);
         this.restored = new RestoredTransactions(history, partitioning);
         this.steps = new StepChecks(cluster, invariants);
-        invariants.onCommitted((entry, partition) -> history.committed(entry, partition)
-                .forEach(call -> {
+        invariants.onCommitted(
+                (entry, partition) -> history.committed(entry, partition).forEach(call -> {
                     cluster.coverage.used(Feature.TRANSACTIONS);
                     steps.checkLocks(call, partition);
                     probe(call);
@@ -137,8 +137,8 @@ public final class TransactionCalls extends FeatureClient {
                 }
                 // An upgrade may end without the feature level of long keys.
                 boolean mayUseLongKey = cluster.has(Feature.LONG_KEYS) && !(faultFree && cluster.has(Feature.UPGRADE));
-                var call = TransactionCall.random(
-                        "transaction-" + cluster.requests.nextId(), mayUseLongKey, time.random);
+                var call =
+                        TransactionCall.random("transaction-" + cluster.requests.nextId(), mayUseLongKey, time.random);
                 history.sent(call);
                 send(worker, new Sent(call, history.now(), 1, faultFree));
             });
@@ -306,9 +306,7 @@ public final class TransactionCalls extends FeatureClient {
                         case 0 -> TransactionCall.command("DEL", key);
                         case 1 ->
                             TransactionCall.command(
-                                    "PEXPIRE",
-                                    key,
-                                    Bytes.utf8(Integer.toString(time.random.nextInt(1, 200))));
+                                    "PEXPIRE", key, Bytes.utf8(Integer.toString(time.random.nextInt(1, 200))));
                         case 2 -> TransactionCall.command("LPOP", key);
                         default ->
                             TransactionCall.command(

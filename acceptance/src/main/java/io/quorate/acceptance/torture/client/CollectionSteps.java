@@ -146,9 +146,8 @@ final class CollectionSteps {
     /** Returns the state of each key, by its name without the prefix. */
     Map<String, KeyState> state() {
         Map<String, KeyState> state = new TreeMap<>();
-        model.keys
-                .forEach((key, stored) -> state.put(
-                        key.substring(prefix.length()), KeyState.of(key, texts(stored), stored.expiresMillis())));
+        model.keys.forEach((key, stored) ->
+                state.put(key.substring(prefix.length()), KeyState.of(key, texts(stored), stored.expiresMillis())));
         return state;
     }
 

@@ -16,8 +16,8 @@ public final class LeaderTerm {
     public final Configuration configuration;
     /** The voting members, except the leader. */
     public final List<Progress> members;
-    private final Replica replica;
 
+    private final Replica replica;
 
     private final Map<Member, Progress> learners = new LinkedHashMap<>();
     /** What {@link #acknowledged} and {@link #grantedNanos} return, until the next call of either. */

@@ -194,8 +194,7 @@ public final class Replicator implements LeaderComponent {
     /** Schedules a report to the controller when a peer first acknowledges or has fully caught up. */
     private void reportProgress(Progress progress, long index) {
         boolean first = progress.match < 0;
-        boolean complete =
-                index > progress.match && index >= replica.log.last().index();
+        boolean complete = index > progress.match && index >= replica.log.last().index();
         if (first) {
             context.reports.changed(replica.partition);
         } else if (complete) {

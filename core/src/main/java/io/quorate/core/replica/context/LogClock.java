@@ -1,8 +1,8 @@
 package io.quorate.core.replica.context;
 
-import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.cluster.SteadyClock;
 import io.quorate.core.log.ClockOffset;
+import io.quorate.core.replica.rules.Rule;
 
 /**
  * A replica's clock for log time, by which TTLs count down. It never goes back, and steps of the wall clock only change
@@ -60,7 +60,8 @@ public final class LogClock {
     public void lead(long term, long lastTerm, long lastLogTimeMillis, ClockOffset logged) {
         long wallMillis = context.now().wallMillis();
         long continued = sourceTerm >= lastTerm ? runningMillis() : logged.toLogTime(wallMillis);
-        long startMillis = Math.max(lastLogTimeMillis, context.rules.enforces(Rule.LEADER_CONTINUES_LOG_TIME) ? continued : wallMillis);
+        long startMillis = Math.max(
+                lastLogTimeMillis, context.rules.enforces(Rule.LEADER_CONTINUES_LOG_TIME) ? continued : wallMillis);
         long roundedMillis = wallMillis + rounded(startMillis - wallMillis, logged);
         distanceMillis = roundedMillis - context.steadyMillis();
         // A jump forward would shorten existing TTLs. A pause would shorten new ones, because followers run on.

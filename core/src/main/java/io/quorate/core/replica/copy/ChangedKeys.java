@@ -98,8 +98,7 @@ public final class ChangedKeys implements LeaderComponent {
         if (floor == OFF) {
             memory.changeTrackers++;
             floor = replica.log.base().index();
-            LongStream.rangeClosed(floor + 1, appliedIndex)
-                    .forEach(index -> applied(replica.log.entryAt(index)));
+            LongStream.rangeClosed(floor + 1, appliedIndex).forEach(index -> applied(replica.log.entryAt(index)));
         }
     }
 

@@ -73,8 +73,8 @@ public final class PinnedSnapshots implements LeaderComponent {
         if (snapshots.size() == MAX_SNAPSHOTS) {
             close(Collections.min(snapshots.values(), Comparator.comparingLong(each -> each.endNanos)));
         }
-        Snapshot snapshot = new Snapshot(
-                prefix, replica.log.entryAt(replica.log.last().index()), idleMillis * Now.NANOS_PER_MILLI);
+        Snapshot snapshot =
+                new Snapshot(prefix, replica.log.entryAt(replica.log.last().index()), idleMillis * Now.NANOS_PER_MILLI);
         snapshots.put(id, snapshot);
         advance(snapshot);
     }

@@ -80,8 +80,7 @@ public final class OpenEntry {
         ReplicaLog log = replica.log;
         Optional<Entry> last =
                 Optional.of(log.last().index()).filter(log::holds).map(log::entryAt);
-        this.closedMillis =
-                last.map(Entry::logTimeMillis).orElse(replica.table.logTimeMillis());
+        this.closedMillis = last.map(Entry::logTimeMillis).orElse(replica.table.logTimeMillis());
         this.closedOffset = last.map(Entry::clockOffset).orElse(replica.table.clockOffset());
         this.clock = replica.clock;
         clock.lead(term, log.last().term(), closedMillis, closedOffset);

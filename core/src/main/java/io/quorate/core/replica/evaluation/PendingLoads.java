@@ -46,15 +46,14 @@ public final class PendingLoads implements LeaderComponent {
         List<Waiter> waiters = waiting.computeIfAbsent(at, _ -> new ArrayList<>(1));
         waiters.add(new Waiter(onLoaded, onFailed));
         if (waiters.size() == 1) {
-            replica.storeReads
-                    .load(
-                            at.space(),
-                            at.key(),
-                            record -> {
-                                lastRecordBytes = record.map(Record::bytes).orElse(0L);
-                                take(at).forEach(each -> each.onLoaded().accept(record));
-                            },
-                            () -> fail(at));
+            replica.storeReads.load(
+                    at.space(),
+                    at.key(),
+                    record -> {
+                        lastRecordBytes = record.map(Record::bytes).orElse(0L);
+                        take(at).forEach(each -> each.onLoaded().accept(record));
+                    },
+                    () -> fail(at));
         }
     }
 

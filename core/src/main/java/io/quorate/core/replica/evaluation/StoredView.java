@@ -44,6 +44,7 @@ final class StoredView implements PartitionView {
     private final Budget budget;
     /** The first IDs that {@link #newCollectionId} has returned. */
     final List<Bytes> createdIds = new ArrayList<>();
+
     private long serial = FIRST_SERIAL;
 
     StoredView(LongEvaluation task, LongTask.Host host, Budget budget) {

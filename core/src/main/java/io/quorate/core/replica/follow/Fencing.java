@@ -79,11 +79,7 @@ public final class Fencing {
         context.emit(new Effect.ReplyToController(
                 waitingController,
                 new DirectiveReply.Fenced(
-                        replica.partition,
-                        replica.term(),
-                        context.self,
-                        context.incarnation,
-                        replica.log.durable())));
+                        replica.partition, replica.term(), context.self, context.incarnation, replica.log.durable())));
         waitingController = null;
     }
 }

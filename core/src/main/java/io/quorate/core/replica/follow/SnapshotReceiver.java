@@ -85,8 +85,7 @@ public final class SnapshotReceiver {
      */
     private boolean alreadyHas(SnapshotChunk chunk) {
         LogPosition position = chunk.position();
-        boolean holds = position.index() <= replica.table.applied().index()
-                || replica.log.matches(position);
+        boolean holds = position.index() <= replica.table.applied().index() || replica.log.matches(position);
         return holds && !(chunk.forced() && canRepair(position));
     }
 
@@ -109,8 +108,8 @@ public final class SnapshotReceiver {
         nextSequence = chunk.sequence() + 1;
         lastSeen = chunk.last();
         bytes += chunk.data().length();
-        replica.store
-                .submit(new Effect.StageChunk(replica.partition, chunk.transfer(), chunk.sequence(), chunk.data()));
+        replica.store.submit(
+                new Effect.StageChunk(replica.partition, chunk.transfer(), chunk.sequence(), chunk.data()));
     }
 
     public void staged(long stagedTransfer, int sequence) {

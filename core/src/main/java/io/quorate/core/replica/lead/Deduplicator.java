@@ -1,6 +1,5 @@
 package io.quorate.core.replica.lead;
 
-import io.quorate.core.replica.rules.Rule;
 import io.quorate.api.Bytes;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.Outcome;
@@ -22,6 +21,7 @@ import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
 import io.quorate.core.replica.lead.pipeline.Next;
 import io.quorate.core.replica.response.PendingWrite;
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.wire.IdempotencyRecordCodecV1;
@@ -112,7 +112,8 @@ final class Deduplicator {
         if (session.isEmpty()) {
             return Optional.of(attempt.confirm(ended(write)));
         }
-        if (session.get().expiresMillis() <= openEntry.logTimeMillis() && rules.enforces(Rule.SESSION_ENDS_BY_LOG_TIME)) {
+        if (session.get().expiresMillis() <= openEntry.logTimeMillis()
+                && rules.enforces(Rule.SESSION_ENDS_BY_LOG_TIME)) {
             openEntry.advanceTimeTo(session.get().expiresMillis());
             return Optional.of(attempt.replay(ended(write)));
         }

@@ -116,8 +116,7 @@ public final class Leader {
                 transactions.coordinator);
         this.backupStream = new BackupStream(replica, context, quorum.lease, staged);
         String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time";
-        this.barrierQueue =
-                new RequestQueue(context, replica.responder, replica.term(), detail + Responder.SEE_STATUS);
+        this.barrierQueue = new RequestQueue(context, replica.responder, replica.term(), detail + Responder.SEE_STATUS);
         this.components = Stream.of(
                         quorum.components(),
                         pipeline.components(),

@@ -337,17 +337,14 @@ final class Participant implements LeaderComponent {
                 horizon(),
                 openEntry.logTimeMillis(),
                 replica.clock.offset(),
-                context.rules.enforces(Rule.READ_NOTICES_REMOVALS)
-                        ? openEntry.removals.last()
-                        : Revision.NONE,
+                context.rules.enforces(Rule.READ_NOTICES_REMOVALS) ? openEntry.removals.last() : Revision.NONE,
                 records);
         return new Next.Confirm(call.view.requiredIndex());
     }
 
     /** The versions of an open intent will have its revision, although they take effect later. */
     private Revision horizon() {
-        Revision unapplied =
-                new Revision(term.number, replica.table.applied().index() + 1);
+        Revision unapplied = new Revision(term.number, replica.table.applied().index() + 1);
         return intents.isEmpty() || !context.rules.enforces(Rule.HORIZON_STOPS_AT_INTENT)
                 ? unapplied
                 : Collections.min(List.of(unapplied, intents.values().iterator().next().revision));
@@ -415,7 +412,8 @@ final class Participant implements LeaderComponent {
     private Next applyCommit(Call call, TransactionRequest.Commit request) {
         Revision revision = request.changes().position().revision();
         Prepared prepared = intents.get(request.id());
-        if (prepared != null && (prepared.revision.equals(revision) || !context.rules.enforces(Rule.DECISION_NAMES_INTENT))) {
+        if (prepared != null
+                && (prepared.revision.equals(revision) || !context.rules.enforces(Rule.DECISION_NAMES_INTENT))) {
             apply(request.changes());
             remove(request.id(), openEntry.index());
         }

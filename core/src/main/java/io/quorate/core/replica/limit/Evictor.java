@@ -155,19 +155,18 @@ final class Evictor {
         long index = replica.table.applied().index();
         var request =
                 new ScanRequest(replica.partition, prefix, hand, PAGE_KEYS, ScanRequest.MAX_BYTES, ScanDetail.KEYS);
-        replica.storeReads
-                .scan(
-                        request,
-                        Bytes.EMPTY,
-                        page -> {
-                            List<Candidate> candidates = page.records().stream()
-                                    .filter(each -> isCandidate(each.record()))
-                                    .map(Evictor::key)
-                                    .toList();
-                            sample.scanned(hand, page.next(), candidates, index);
-                            onScanned.accept(candidates, page.next());
-                        },
-                        database::roundEnded);
+        replica.storeReads.scan(
+                request,
+                Bytes.EMPTY,
+                page -> {
+                    List<Candidate> candidates = page.records().stream()
+                            .filter(each -> isCandidate(each.record()))
+                            .map(Evictor::key)
+                            .toList();
+                    sample.scanned(hand, page.next(), candidates, index);
+                    onScanned.accept(candidates, page.next());
+                },
+                database::roundEnded);
     }
 
     private void plan(long nowMillis) {

@@ -1,6 +1,5 @@
 package io.quorate.core.replica.poll;
 
-import io.quorate.core.replica.rules.Rule;
 import io.quorate.api.Bytes;
 import io.quorate.api.Problem;
 import io.quorate.core.cluster.Now;
@@ -14,6 +13,7 @@ import io.quorate.core.message.FeedRequest;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.response.Origin;
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.MessageRing;
 import io.quorate.core.replica.state.Replica;
 import java.util.ArrayList;
@@ -56,10 +56,11 @@ public final class Feeds {
                 upTo = entries.getLast().index();
             } else {
                 // The ring ends at the applied index. Only the log has the entries that a rule might allow beyond it.
-                long end = context.rules.enforces(Rule.MESSAGE_AWAITS_COMMIT) ? applied() : replica.log.last().index();
+                long end = context.rules.enforces(Rule.MESSAGE_AWAITS_COMMIT)
+                        ? applied()
+                        : replica.log.last().index();
                 while (upTo < end) {
-                    List<Publication> publications =
-                            MessageRing.publications(replica.log.entryAt(++upTo));
+                    List<Publication> publications = MessageRing.publications(replica.log.entryAt(++upTo));
                     if (!publications.isEmpty()) {
                         entries.add(new Published(upTo, publications));
                     }

@@ -1,6 +1,5 @@
 package io.quorate.core.replica.poll;
 
-import io.quorate.core.replica.rules.Rule;
 import io.quorate.api.KeyChange;
 import io.quorate.api.Problem;
 import io.quorate.api.Revision;
@@ -17,6 +16,7 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.lease.Lease;
 import io.quorate.core.replica.response.Origin;
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.state.WorkerMemory;
@@ -67,7 +67,9 @@ public final class Watches {
         /** Responds with the new changes, or returns false if there are none and the watch may keep waiting. */
         @Override
         boolean respondIfReady() {
-            long end = context.rules.enforces(Rule.WATCH_AWAITS_COMMIT) ? replica.table.applied().index() : replica.log.last().index();
+            long end = context.rules.enforces(Rule.WATCH_AWAITS_COMMIT)
+                    ? replica.table.applied().index()
+                    : replica.log.last().index();
             List<Found> changes = new ArrayList<>();
             long bytes = 0;
             int examined = 0;
@@ -228,8 +230,7 @@ public final class Watches {
      * that it can resume before those entries are trimmed.
      */
     private boolean mayWait(Waiting watch, long examined) {
-        long skipped =
-                replica.log.bytesAfter(watch.startIndex) - replica.log.bytesAfter(examined);
+        long skipped = replica.log.bytesAfter(watch.startIndex) - replica.log.bytesAfter(examined);
         return context.nanos() < watch.untilNanos && skipped <= memory.retainedBytes() / SKIPPED_DIVISOR;
     }
 

@@ -71,8 +71,8 @@ public final class Quorum {
         if (tracer.isActive()) {
             tracer.durable(replica.log.durableIndex());
         }
-        long committed = context.rules.committed(
-                term.configuration, replica.log.durableIndex(), term.acknowledged(), barrier);
+        long committed =
+                context.rules.committed(term.configuration, replica.log.durableIndex(), term.acknowledged(), barrier);
         if (committed <= replica.commitIndex()) {
             return 0;
         }

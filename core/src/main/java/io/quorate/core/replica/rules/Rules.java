@@ -1,10 +1,6 @@
 package io.quorate.core.replica.rules;
 
-import io.quorate.api.Revision;
 import io.quorate.core.cluster.Configuration;
-import io.quorate.core.cluster.LogPosition;
-import io.quorate.core.log.Change;
-import io.quorate.core.log.Entry;
 import io.quorate.core.message.Directive;
 import java.util.Arrays;
 import java.util.List;

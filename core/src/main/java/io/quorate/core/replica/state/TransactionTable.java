@@ -101,18 +101,17 @@ public final class TransactionTable {
 
     private void loadLater(int number, Bytes id) {
         isLoading = true;
-        replica.storeReads
-                .load(
-                        Space.SYSTEM,
-                        id,
-                        record -> {
-                            isLoading = false;
-                            loaded(number, record);
-                            if (replica.transactions() == this && !replica.isInstalling() && load()) {
-                                context.wakeBy(context.nanos());
-                            }
-                        },
-                        () -> isLoading = false);
+        replica.storeReads.load(
+                Space.SYSTEM,
+                id,
+                record -> {
+                    isLoading = false;
+                    loaded(number, record);
+                    if (replica.transactions() == this && !replica.isInstalling() && load()) {
+                        context.wakeBy(context.nanos());
+                    }
+                },
+                () -> isLoading = false);
     }
 
     private void loaded(int number, Optional<Record> record) {

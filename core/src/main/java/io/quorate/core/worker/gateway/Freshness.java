@@ -1,6 +1,5 @@
 package io.quorate.core.worker.gateway;
 
-import io.quorate.core.replica.rules.Rule;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReadOutcome;
@@ -11,6 +10,7 @@ import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.rules.ClockSteps;
+import io.quorate.core.replica.rules.Rule;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -100,7 +100,8 @@ final class Freshness {
         Deque<Proof> known = proofs.getOrDefault(partition, new ArrayDeque<>());
         Proof reached = null;
         while (!known.isEmpty()
-                && (applied.compareTo(known.getFirst().position()) >= 0 || !context.rules.enforces(Rule.FRESHNESS_AWAITS_APPLY))) {
+                && (applied.compareTo(known.getFirst().position()) >= 0
+                        || !context.rules.enforces(Rule.FRESHNESS_AWAITS_APPLY))) {
             reached = known.removeFirst();
         }
         if (reached == null) {

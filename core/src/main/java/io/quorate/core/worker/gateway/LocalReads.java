@@ -98,12 +98,11 @@ public final class LocalReads {
                             Problem.OVERLOADED,
                             "too many reads of partition " + replica.partition + " are waiting for the store"));
                 } else {
-                    replica.storeReads
-                            .load(
-                                    Space.KEYS,
-                                    request.key(),
-                                    record -> response.accept(outcome(request, view, record)),
-                                    fallback);
+                    replica.storeReads.load(
+                            Space.KEYS,
+                            request.key(),
+                            record -> response.accept(outcome(request, view, record)),
+                            fallback);
                 }
             }
         }
@@ -165,9 +164,7 @@ public final class LocalReads {
                 view.applied().revision(),
                 Freshness.millis(view.stalenessNanos()));
         Replica replica = view.roles().replica;
-        ClockOffset offset = view.roles().leader().isPresent()
-                ? replica.clock.offset()
-                : replica.table.clockOffset();
+        ClockOffset offset = view.roles().leader().isPresent() ? replica.clock.offset() : replica.table.clockOffset();
         return found.filter(record -> !record.expiredAt(view.logTimeMillis()))
                 .<ReadOutcome>map(
                         record -> new ReadOutcome.Found(offset.toWallTime(StoredCollection.summarize(record)), served))

@@ -33,7 +33,6 @@ import io.quorate.core.port.WorkerService.WorkerStatus;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
-import io.quorate.core.replica.ReplicaRoles;
 import io.quorate.core.scan.CountRequests;
 import io.quorate.core.worker.health.HealthMonitor;
 import io.quorate.node.wiring.SecureLinks;

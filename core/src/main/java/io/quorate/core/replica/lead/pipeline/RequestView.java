@@ -145,8 +145,7 @@ public final class RequestView implements PartitionView {
 
     @Override
     public boolean areTogether(Bytes one, Bytes other) {
-        return transaction == null
-                || transaction.plan.partitionOf(one) == transaction.plan.partitionOf(other);
+        return transaction == null || transaction.plan.partitionOf(one) == transaction.plan.partitionOf(other);
     }
 
     @Override
@@ -364,16 +363,15 @@ public final class RequestView implements PartitionView {
             missedPage = null;
             loading++;
             long applied = replica.table.applied().index();
-            replica.storeReads
-                    .scan(
-                            request,
-                            Bytes.EMPTY,
-                            page -> {
-                                pages = pages.isEmpty() ? new LinkedHashMap<>() : pages;
-                                pages.put(request, new ScannedKeys(request, page, applied));
-                                loadEnded(onLoaded, onFailed);
-                            },
-                            failed);
+            replica.storeReads.scan(
+                    request,
+                    Bytes.EMPTY,
+                    page -> {
+                        pages = pages.isEmpty() ? new LinkedHashMap<>() : pages;
+                        pages.put(request, new ScannedKeys(request, page, applied));
+                        loadEnded(onLoaded, onFailed);
+                    },
+                    failed);
         }
         while (!misses.isEmpty() && loading < MAX_LOADS) {
             StoreKey at = misses.removeFirst();

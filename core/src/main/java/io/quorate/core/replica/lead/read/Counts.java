@@ -77,15 +77,14 @@ public final class Counts {
             // A flush or a walk changes the sizes without an entry.
             boolean isStable = table.newestUnflushed().isEmpty()
                     && !leader.worker().redis().isCounting(replica.partition);
-            replica.storeReads
-                    .count(
-                            counts -> {
-                                if (isStable && counts.isPresent()) {
-                                    known = new Known(applied.index(), freezes, counts);
-                                }
-                                found(count, counts, applied);
-                            },
-                            count::notLeader);
+            replica.storeReads.count(
+                    counts -> {
+                        if (isStable && counts.isPresent()) {
+                            known = new Known(applied.index(), freezes, counts);
+                        }
+                        found(count, counts, applied);
+                    },
+                    count::notLeader);
         }
     }
 

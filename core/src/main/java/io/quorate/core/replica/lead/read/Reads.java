@@ -113,8 +113,8 @@ public final class Reads {
             case Lookup.Found found -> valueRead(read, Optional.of(found.record()), applied, logTime);
             case Lookup.Absent _ -> valueRead(read, Optional.empty(), applied, logTime);
             case Lookup.NotInMemory _ ->
-                replica.storeReads
-                        .load(Space.KEYS, key, value -> valueRead(read, value, applied, logTime), read::notLeader);
+                replica.storeReads.load(
+                        Space.KEYS, key, value -> valueRead(read, value, applied, logTime), read::notLeader);
         }
     }
 

@@ -102,8 +102,7 @@ public final class RedisAdmission {
                 + shared.turn().waiting()
                 + shared.searches().waitingWriters()
                 + shared.limits().sizes.waiting();
-        int reading =
-                replica.storeReads.loadsInFlight() + replica.storeReads.scansInFlight();
+        int reading = replica.storeReads.loadsInFlight() + replica.storeReads.scansInFlight();
         if (waiting + reading >= context.settings.maxWaiting()) {
             replica.reply(
                     origin,

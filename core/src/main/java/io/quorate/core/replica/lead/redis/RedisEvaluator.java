@@ -432,12 +432,10 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         int acks = log.lastIndex() == 0
                 ? 0
                 : Math.max(
-                        leader.term().configuration.writeQuorum(),
-                        leader.term().acknowledgements(log.lastIndex()));
-        RedisOutcome outcome =
-                waiter != null && BlockingCommand.isNullReply(log.replies.getFirst())
-                        ? new RedisOutcome.Blocked(waiter.ticket, waiter.nextAttempt, request.isRetry())
-                        : new RedisOutcome.Done(log.replies, acks, log.publishedIndex(), request.isRetry());
+                        leader.term().configuration.writeQuorum(), leader.term().acknowledgements(log.lastIndex()));
+        RedisOutcome outcome = waiter != null && BlockingCommand.isNullReply(log.replies.getFirst())
+                ? new RedisOutcome.Blocked(waiter.ticket, waiter.nextAttempt, request.isRetry())
+                : new RedisOutcome.Done(log.replies, acks, log.publishedIndex(), request.isRetry());
         leader.replica().reply(origin, outcome);
     }
 
