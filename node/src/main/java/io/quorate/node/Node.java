@@ -57,7 +57,7 @@ public final class Node implements Service {
         Role role = config.role();
         CompletableFuture<Void> preloading = role == Role.NODE ? Preloading.start() : CompletableFuture.allOf();
         Optional<Member> opened = role == Role.NODE ? Optional.of(Member.open(config)) : Optional.empty();
-        this.context = opened.isPresent() ? opened.get().context() : new NodeContext(config, singleRoleTls(config));
+        this.context = opened.isPresent() ? opened.get().context : new NodeContext(config, singleRoleTls(config));
         List<WorkerOptions> loops = role.hasWorker() ? WorkerOptions.ofLoops(context, processWorkers) : List.of();
         Vertx vertx = shared.orElseGet(() -> prepareProcess(preloading, loops.size()));
         this.controller = Optional.of(new ControllerOptions(context))

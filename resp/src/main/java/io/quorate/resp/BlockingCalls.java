@@ -79,7 +79,7 @@ final class BlockingCalls {
         if (untried > 1) {
             tryAll(callback);
         } else if (found.isEmpty()) {
-            send((sent, track) -> client.blocking().start(client.gateway(), sent, (reply, nanos) -> {
+            send((sent, track) -> client.blocking.start(client.gateway, sent, (reply, nanos) -> {
                 waitedNanos += nanos;
                 callback.accept(track.apply(reply));
             }));
@@ -92,7 +92,7 @@ final class BlockingCalls {
     /** A pop that has certainly had no effect is left to its blocking attempt, which outlasts a failover. */
     private void tryAll(Consumer<Reply> callback) {
         for (int left = untried; left > 0; left--) {
-            send((sent, track) -> pipeline.queues().add(sent, reply -> {
+            send((sent, track) -> pipeline.queues.add(sent, reply -> {
                 Reply tracked = track.apply(reply);
                 if (reply instanceof Reply.ErrorReply ? reply.equals(UNKNOWN) : !BlockingCommand.isNullReply(reply)) {
                     found.addLast(tracked);
@@ -106,9 +106,9 @@ final class BlockingCalls {
     }
 
     private void tried(Consumer<Reply> callback) {
-        if (found.isEmpty() && client.gateway().disconnect().isAbandoned()) {
+        if (found.isEmpty() && client.gateway.disconnect.isAbandoned()) {
             callback.accept(UNKNOWN);
-        } else if (found.isEmpty() && client.gateway().disconnect().isInputClosed()) {
+        } else if (found.isEmpty() && client.gateway.disconnect.isInputClosed()) {
             callback.accept(RedisConnection.CLOSING);
         } else {
             start(callback);

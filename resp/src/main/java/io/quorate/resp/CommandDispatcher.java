@@ -71,13 +71,13 @@ final class CommandDispatcher {
     CommandDispatcher(ClientState client, Pipeline pipeline, Deliveries deliveries, Runnable onBlocked) {
         this.onBlocked = onBlocked;
         this.deliveries = deliveries;
-        this.gateway = client.gateway();
+        this.gateway = client.gateway;
         this.client = client;
-        this.mode = client.settings().mode();
+        this.mode = client.settings.mode();
         this.pipeline = pipeline;
 
         this.calls = new KeyCalls(client, pipeline);
-        this.transactions = new Transactions(client, calls, pipeline.queues());
+        this.transactions = new Transactions(client, calls, pipeline.queues);
     }
 
     /** Whether the connection should close once the pending replies are sent. */
@@ -104,7 +104,7 @@ final class CommandDispatcher {
             ended = true;
             return;
         }
-        client.registry().stats().commands++;
+        client.registry.stats().commands++;
         client.lastCommand = spec == null ? "NULL" : name;
         try {
             Permissions permissions = client.permissions();
@@ -150,7 +150,7 @@ final class CommandDispatcher {
     }
 
     private void checkKeys(CommandSpec<?> spec, Arguments arguments, Permissions permissions) throws CommandException {
-        if (client.hasInvalidDatabase() && spec.family().accessesKeys()) {
+        if (client.hasInvalidDatabase && spec.family().accessesKeys()) {
             ended = true;
             throw new CommandException("ERR the last SELECT failed; nothing was done, and the connection is closed");
         }
@@ -168,7 +168,7 @@ final class CommandDispatcher {
 
     /** Some clients recognize the error by the words of Redis. */
     private void checkGate(String name) throws CommandException {
-        if (client.settings().access().gate().isLoading()
+        if (client.settings.access().gate().isLoading()
                 && !client.isLoader()
                 && mode != ServerMode.SENTINEL
                 && !ALLOWED_WHILE_LOADING.contains(name)) {
@@ -185,7 +185,7 @@ final class CommandDispatcher {
         if (mode == ServerMode.SENTINEL || client.isLoader()) {
             return;
         }
-        client.shared().monitors().record(client.selected(), client.remote(), spec.name(), arguments);
+        client.shared().monitors().record(client.selected(), client.remote, spec.name(), arguments);
         Tracker tracker = client.tracker();
         if (tracker != null
                 && client.transaction().filter(Transaction::isAborted).isEmpty()) {
@@ -198,9 +198,9 @@ final class CommandDispatcher {
         refuse(
                 null,
                 Errors.failure("OOM the command needs more than "
-                        + client.settings().memory().maxRequestBytes()
+                        + client.settings.memory().maxRequestBytes()
                         + " bytes of memory; nothing was changed. Raise "
-                        + client.settings().memory().limitName()));
+                        + client.settings.memory().limitName()));
     }
 
     /** Only a command that runs at a leader, or in slices, may be large. */
@@ -302,18 +302,18 @@ final class CommandDispatcher {
             blocked.add(command, blocking.get().type() == CollectionType.STREAM ? null : arguments);
         } else if (isCovered) {
             Deliveries.Delivery delivery = deliveries.begin(client.database(), false);
-            pipeline.queues()
+            pipeline.queues
                     .add(delivery.wrap(call), reply -> command.accept(delivery.replied(pipeline.limited(reply))));
         } else if (spec.name().equals(CopyCommandsV1.READ_ONLY)) {
-            pipeline.queues()
+            pipeline.queues
                     .add(
                             call,
                             reply -> command.accept(MigrationCommands.numbered(
-                                    reply, client.settings().numbering())));
+                                    reply, client.settings.numbering())));
         } else if (KeyCalls.isLarge(arguments)) {
-            pipeline.runAlone(command, callback -> pipeline.queues().add(call, callback));
+            pipeline.runAlone(command, callback -> pipeline.queues.add(call, callback));
         } else {
-            pipeline.queues().add(call, command);
+            pipeline.queues.add(call, command);
         }
     }
 

@@ -59,10 +59,10 @@ final class KeyCalls {
     private Call.@Nullable Mode lastMode;
 
     KeyCalls(ClientState client, Pipeline pipeline) {
-        this.gateway = client.gateway();
+        this.gateway = client.gateway;
         this.client = client;
         this.pipeline = pipeline;
-        this.queues = pipeline.queues();
+        this.queues = pipeline.queues;
     }
 
     /** Whether the work for a command may run {@linkplain #inSlices in slices}. */
@@ -81,12 +81,12 @@ final class KeyCalls {
         if (spec.step() == 2) {
             // A leader with the same heap would reject such a value.
             int length = Values.longestOfPairs(arguments);
-            Errors.checkSetting(length, client.settings().maxValueBytes());
+            Errors.checkSetting(length, client.settings.maxValueBytes());
             Errors.checkHeap(length, HeapLimits.MAX_ARGUMENT_BYTES);
         }
         SplitCommand split = new SplitCommand(spec, arguments, client, pipeline);
         Continuation then = () -> {
-            if (split.spansPartitions() && client.settings().strictMultikey()) {
+            if (split.spansPartitions() && client.settings.strictMultikey()) {
                 // Throws unless the other partitions have only keys that cannot exist.
                 partitions(List.of(command), Set.of());
             }
@@ -211,7 +211,7 @@ final class KeyCalls {
                     : channel;
         }
         if (found.size() > 1
-                && (!client.database().isSharded() || client.settings().strictMultikey())) {
+                && (!client.database().isSharded() || client.settings.strictMultikey())) {
             throw new CommandException(Errors.CROSS_SLOT);
         }
         for (Prepared.Keyed command : commands) {

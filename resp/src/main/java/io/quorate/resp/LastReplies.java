@@ -44,7 +44,7 @@ final class LastReplies {
     }
 
     private Disconnect disconnect() {
-        return client.gateway().disconnect();
+        return client.gateway.disconnect;
     }
 
     /** Whether the client gets no further replies. */
@@ -64,7 +64,7 @@ final class LastReplies {
                     .inputClosed(
                             !isIdle && !out.isWriting() && halfClose.mayHaveTimedOut(waitingSinceNanos), activeNanos);
             if (disconnect().isAbandoned()) {
-                pipeline.queues().abandon();
+                pipeline.queues.abandon();
             }
         }
     }
@@ -73,7 +73,7 @@ final class LastReplies {
     void replyOmitted() {
         if (disconnect().isInputClosed()) {
             isCutShort = true;
-            pipeline.queues().abandon();
+            pipeline.queues.abandon();
         }
     }
 
@@ -82,11 +82,11 @@ final class LastReplies {
         if (!disconnect().isInputClosed() || !disconnect().isAbandoned() || !out.isIdle()) {
             return;
         }
-        if (isCutShort || client.blocking().isBlocked()) {
+        if (isCutShort || client.blocking.isBlocked()) {
             close();
         } else if (!isIdle
                 && (pipeline.isEmpty()
-                        || pipeline.queues().isStopped()
+                        || pipeline.queues.isStopped()
                         || System.nanoTime() - activeNanos > LAST_REPLY_NANOS)) {
             out.add(ABANDONED, client.protocol, 0, 1);
             isCutShort = true;

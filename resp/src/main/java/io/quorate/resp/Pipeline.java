@@ -53,7 +53,9 @@ final class Pipeline {
     private final ClientState client;
     private final Shared shared;
     private final Output out;
-    private final PartitionQueues queues;
+
+    /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands are batched. */
+    final PartitionQueues queues;
     private final Deque<PendingCommand> pending = new ArrayDeque<>();
 
     /** The last exclusive command, until it has its reply. */
@@ -74,17 +76,12 @@ final class Pipeline {
         this.client = client;
         this.shared = shared;
         this.limits = limits;
-        this.maxReplyBytes = client.settings().memory().maxReplyBytes();
-        this.memory = client.memory();
+        this.maxReplyBytes = client.settings.memory().maxReplyBytes();
+        this.memory = client.memory;
         this.hasRoomForReplies = hasRoomForReplies;
         this.out = out;
         this.queues =
-                new PartitionQueues(client.gateway(), shared.queues(), memory, limits.runningCommands(), this::advance);
-    }
-
-    /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands are batched. */
-    PartitionQueues queues() {
-        return queues;
+                new PartitionQueues(client.gateway, shared.queues(), memory, limits.runningCommands(), this::advance);
     }
 
     boolean hasCapacity() {
@@ -97,7 +94,7 @@ final class Pipeline {
     }
 
     private boolean canStart() {
-        return !client.gateway().disconnect().isAbandoned() && hasRoomForReplies.getAsBoolean();
+        return !client.gateway.disconnect.isAbandoned() && hasRoomForReplies.getAsBoolean();
     }
 
     /** The number of commands whose replies have not been emitted. */
@@ -189,7 +186,7 @@ final class Pipeline {
             if (first == exclusive) {
                 exclusive = null;
             }
-            client.gateway().disconnect().progressed();
+            client.gateway.disconnect.progressed();
             write(first, first.reply);
             first.tracked = null;
             first.reply = null;
@@ -219,7 +216,7 @@ final class Pipeline {
 
     /** Takes a reply, and reports it to the metrics and the slow log. */
     void done(PendingCommand command, Reply reply) {
-        done(command, reply, client.registry().nanos() - command.startNanos);
+        done(command, reply, client.registry.nanos() - command.startNanos);
     }
 
     private void done(PendingCommand command, Reply reply, long nanos) {
@@ -229,11 +226,11 @@ final class Pipeline {
                         (spec == null ? CommandFamily.OTHER : spec.family()).label(),
                         CommandMeter.outcome(reply),
                         nanos);
-        client.registry().stats().record(spec == null ? null : command.name, command.arguments != null, reply, nanos);
+        client.registry.stats().record(spec == null ? null : command.name, command.arguments != null, reply, nanos);
         if (spec != null && command.arguments != null) {
-            client.registry()
+            client.registry
                     .slowLog
-                    .record(client.remote(), client.name, command.database, spec, command.arguments, nanos);
+                    .record(client.remote, client.name, command.database, spec, command.arguments, nanos);
         }
         long bytes = Reply.memoryBytes(reply);
         command.pipeline = null;

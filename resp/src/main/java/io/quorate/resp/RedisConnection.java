@@ -147,8 +147,8 @@ final class RedisConnection
         socket.exceptionHandler(this::socketFailed);
         socket.closeHandler(_ -> {
             isConnected = false;
-            client.gateway().disconnect().closed(stalledSinceNanos);
-            if (client.gateway().disconnect().hasWrittenAfterInput()) {
+            client.gateway.disconnect.closed(stalledSinceNanos);
+            if (client.gateway.disconnect.hasWrittenAfterInput()) {
                 deliveries.abandon();
             }
             out.closed();
@@ -171,7 +171,7 @@ final class RedisConnection
 
     /** The node limits the time for which it is starting. */
     private void awaitStart() {
-        awaitsStart = open && client.settings().access().gate().state() == Gate.State.STARTING;
+        awaitsStart = open && client.settings.access().gate().state() == Gate.State.STARTING;
         if (awaitsStart) {
             shared.timer().after(START_POLL_MILLIS, () -> {
                 awaitStart();
@@ -248,7 +248,7 @@ final class RedisConnection
     public boolean awaitsLargeRequest() {
         return pipeline.bytes() > shared.limits().waitingBytes()
                 && !out.isWriting()
-                && !client.blocking().isBlocked();
+                && !client.blocking.isBlocked();
     }
 
     /** Many clients send a whole pipeline before they read a reply, so replies may pile up while there is memory. */
@@ -306,13 +306,13 @@ final class RedisConnection
 
     /** Holds one permit for each pending command, except a blocked one. */
     private void updatePermits() {
-        permits.hold(open && !client.blocking().isBlocked() ? pipeline.size() : 0);
+        permits.hold(open && !client.blocking.isBlocked() ? pipeline.size() : 0);
     }
 
     private boolean step() {
         needsMemory = true;
-        if (client.lastCommand.isEmpty() && client.settings().access().authenticates()) {
-            client.settings()
+        if (client.lastCommand.isEmpty() && client.settings.access().authenticates()) {
+            client.settings
                     .user()
                     .apply(socket.channelHandlerContext().pipeline())
                     .ifPresent(client::authenticateByCertificate);
@@ -325,7 +325,7 @@ final class RedisConnection
                 if (PubSubCommands.changesSubscriptions(command.at(0))) {
                     int rest = decoder.bufferedBytes();
                     boolean isFollowed = PubSubCommands.changesSubscriptions(decoder.nextName());
-                    client.subscriber().received(buffered - rest, isFollowed ? rest : 0);
+                    client.subscriber.received(buffered - rest, isFollowed ? rest : 0);
                 }
                 dispatcher.dispatch(command, bytes);
                 updatePermits();
@@ -342,7 +342,7 @@ final class RedisConnection
             }
             case Decoded.NeedsMore _ -> {
                 if (!decoder.isJoining()
-                        && decoder.announcedBytes() > client.settings().memory().maxRequestBytes()) {
+                        && decoder.announcedBytes() > client.settings.memory().maxRequestBytes()) {
                     decoder.skip();
                 }
                 memory.announce(decoder.announcedBytes());
@@ -378,7 +378,7 @@ final class RedisConnection
                 || awaitsStart
                 || decoder.isJoining()
                 || memory.awaitsReserve()
-                || (client.blocking().isBlocked()
+                || (client.blocking.isBlocked()
                         ? decoder.bufferedBytes() >= shared.limits().waitingBytes()
                         : permits.isWaiting() || !pipeline.hasCapacity());
         if (paused && !full) {
@@ -459,7 +459,7 @@ final class RedisConnection
 
     @Override
     public void written() {
-        client.gateway().disconnect().written();
+        client.gateway.disconnect.written();
         pipeline.advance();
         processInput();
     }
@@ -467,15 +467,15 @@ final class RedisConnection
     private void closeIfDone() {
         if (!isConnected
                 && ((pipeline.isEmpty() && !awaitsStart && !permits.isWaiting() && !decoder.isJoining())
-                        || client.blocking().isBlocked()
-                        || client.gateway().disconnect().isAbandoned())) {
+                        || client.blocking.isBlocked()
+                        || client.gateway.disconnect.isAbandoned())) {
             closed();
         }
         if (isConnected) {
             lastReplies.closeIfAbandoned(isIdle(), stalledSinceNanos);
         }
-        if (closesWhenWritten || client.gateway().disconnect().isInputClosed()) {
-            client.blocking().unblock(CLOSING);
+        if (closesWhenWritten || client.gateway.disconnect.isInputClosed()) {
+            client.blocking.unblock(CLOSING);
         }
         if (open && closesWhenWritten && pipeline.isEmpty() && out.isIdle()) {
             lastReplies.close();
@@ -493,13 +493,13 @@ final class RedisConnection
     void tick(long nowNanos) {
         deliveries.tick();
         closeIfRevoked();
-        if (!isConnected || client.gateway().disconnect().isInputClosed()) {
+        if (!isConnected || client.gateway.disconnect.isInputClosed()) {
             processInput();
         }
         if (needsMemory) {
             applyBackpressure();
         }
-        if (client.blocking().isBlocked() && !out.isWriting()) {
+        if (client.blocking.isBlocked() && !out.isWriting()) {
             stalledSinceNanos = nowNanos;
         }
         boolean holdsMemory =
@@ -509,7 +509,7 @@ final class RedisConnection
                 && nowNanos - stalledSinceNanos
                         > TimeUnit.MILLISECONDS.toNanos(shared.limits().stalledMillis())) {
             abort();
-        } else if (isIdleFor(client.settings().server().idleTimeoutSeconds(), nowNanos)) {
+        } else if (isIdleFor(client.settings.server().idleTimeoutSeconds(), nowNanos)) {
             // An orderly close, so that an element that the client has popped is not put back.
             finish();
         }
@@ -521,9 +521,9 @@ final class RedisConnection
                 && !paused
                 && pipeline.isEmpty()
                 && out.isIdle()
-                && client.settings().mode() != ServerMode.SENTINEL
-                && !client.subscriber().isSubscribed()
-                && !client.shared().monitors().contains(client.subscriber());
+                && client.settings.mode() != ServerMode.SENTINEL
+                && !client.subscriber.isSubscribed()
+                && !client.shared().monitors().contains(client.subscriber);
     }
 
     void closeIfRevoked() {
@@ -534,7 +534,7 @@ final class RedisConnection
 
     /** A starting node accepts connections before it knows whether its cluster has a password. */
     private boolean isRefusedByProtectedMode() {
-        return client.settings().access().refusesOtherMachines()
+        return client.settings.access().refusesOtherMachines()
                 && socket.channelHandlerContext().channel().remoteAddress() instanceof InetSocketAddress remote
                 && !Origin.isLoopback(remote);
     }
@@ -543,7 +543,7 @@ final class RedisConnection
     @Override
     public void abort() {
         deliveries.abandon();
-        pipeline.queues().abandon();
+        pipeline.queues.abandon();
         var _ = socket.channelHandlerContext().close();
         if (!isConnected) {
             processLater();
@@ -559,14 +559,14 @@ final class RedisConnection
     private void closed() {
         if (open) {
             open = false;
-            pipeline.queues().abandon();
+            pipeline.queues.abandon();
             deliveries.closed();
             memory.close();
             permits.stopWaiting();
             updatePermits();
             shared.clients().remove(client);
-            client.blocking().disconnected();
-            client.shared().subscriptions().closed(client.subscriber());
+            client.blocking.disconnected();
+            client.shared().subscriptions().closed(client.subscriber);
             whenClosed.accept(this);
         }
     }

@@ -75,7 +75,7 @@ final class SplitCommand {
         long valueBytes = spec.step() == 2 ? arguments.at(index + 1).length() : 0;
         // The limits leave room for the marker of the database, and for two keyspace notifications of each key.
         long bytes = spec.mayWrite() ? valueBytes + 3L * key.length() + 4L * Budget.CHANGE_BYTES : 0;
-        int partition = client.gateway().requirePartitioning().of(key);
+        int partition = client.gateway.requirePartitioning().of(key);
         Part part = open.get(partition);
         if (part == null
                 || part.indexes.size() == (isLarge ? PACED_PART_KEYS : Budget.MAX_KEYS - 1)
@@ -118,7 +118,7 @@ final class SplitCommand {
             Part part = parts.get(sent++);
             // The arguments after the keys, such as the path of JSON.MGET.
             part.args.addAll(arguments.from(arguments.count() + spec.lastKey() + 1));
-            PartitionQueues queues = pipeline.queues();
+            PartitionQueues queues = pipeline.queues;
             queues.add(queues.newCall(part.partition, mode, new Arguments(part.args)), reply -> {
                 sendNext(mode, values, callback);
                 if (failure == null) {
@@ -134,7 +134,7 @@ final class SplitCommand {
 
     private void collect(Part part, Reply reply, Reply[] values) {
         long bytes = Reply.memoryBytes(reply);
-        if (heldBytes + bytes > client.settings().memory().maxRequestBytes()) {
+        if (heldBytes + bytes > client.settings.memory().maxRequestBytes()) {
             failure = Pipeline.REPLY_TOO_LARGE;
             return;
         }

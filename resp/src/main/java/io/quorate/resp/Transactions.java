@@ -66,7 +66,7 @@ final class Transactions {
                 ? transaction.add(prepared, arguments)
                 : Optional.of("ERR " + spec.name()
                         + " is not possible in a transaction here: it is not about keys of one partition");
-        if (error.isEmpty() && (transaction.isAborted() || client.memory().mayKeep())) {
+        if (error.isEmpty() && (transaction.isAborted() || client.memory.mayKeep())) {
             return Reply.QUEUED;
         }
         transaction.abort();
@@ -83,12 +83,12 @@ final class Transactions {
         var command = new Prepared.Keyed(given.spec(), new Arguments(argv), Optional.empty());
         calls.requireLevel(List.of(command));
         WatchedKeys watched = client.watched();
-        calls.partitions(List.of(command), watched.partitions());
+        calls.partitions(List.of(command), watched.partitions);
         Set<Integer> partitions = calls.partitions(List.of(command), Set.of());
         AtomicCommand atomicCommand = command.arguments();
         List<Bytes> keys = DeclaredKeys.of(LeaderCommands.ENGINE, atomicCommand, client.database());
         watched.add(partitions, keys);
-        if (!client.memory().mayKeep()) {
+        if (!client.memory.mayKeep()) {
             watched.fail();
             throw new CommandException(NO_MEMORY);
         }
@@ -101,7 +101,7 @@ final class Transactions {
             }
             for (int key = 0; key < keys.size(); key++) {
                 long term = ((Reply.Int) numbers.get(2 * key)).number();
-                watched.revisions()
+                watched.revisions
                         .putIfAbsent(
                                 keys.get(key), new Revision(term, ((Reply.Int) numbers.get(2 * key + 1)).number()));
             }
@@ -117,7 +117,7 @@ final class Transactions {
     }
 
     private static boolean isLarge(Transaction transaction) {
-        return transaction.commands().size() > MAX_UNSLICED_COMMANDS
+        return transaction.commands.size() > MAX_UNSLICED_COMMANDS
                 || transaction.memoryBytes() > RedisLimits.SMALL_BYTES;
     }
 
@@ -150,18 +150,18 @@ final class Transactions {
     }
 
     private Prepared.Work exec(Transaction transaction, WatchedKeys watched) throws CommandException {
-        List<Prepared> commands = transaction.commands();
+        List<Prepared> commands = transaction.commands;
         List<Prepared.Keyed> keyed = commands.stream()
                 .filter(Prepared.Keyed.class::isInstance)
                 .map(Prepared.Keyed.class::cast)
                 .toList();
-        if (keyed.isEmpty() && watched.partitions().isEmpty()) {
+        if (keyed.isEmpty() && watched.partitions.isEmpty()) {
             return callback -> callback.accept(combine(commands, List.of()));
         }
         if (!isLarge(transaction)) {
-            return send(commands, keyed, watched, calls.partitions(keyed, watched.partitions()));
+            return send(commands, keyed, watched, calls.partitions(keyed, watched.partitions));
         }
-        Set<Integer> found = new LinkedHashSet<>(watched.partitions());
+        Set<Integer> found = new LinkedHashSet<>(watched.partitions);
         return calls.inSlices(
                 0,
                 keyed.size(),
@@ -174,7 +174,7 @@ final class Transactions {
             throws CommandException {
         // The WATCH commands that are still in flight add their revisions before this is sent.
         var atomicCommand = AtomicCommand.transaction(
-                keyed.stream().map(Prepared.Keyed::arguments).toList(), watched.revisions());
+                keyed.stream().map(Prepared.Keyed::arguments).toList(), watched.revisions);
         Call call = calls.call(partitions, keyed, atomicCommand, watched::hasFailed);
         return callback -> queues.add(call, reply -> {
             if (watched.hasFailed()) {

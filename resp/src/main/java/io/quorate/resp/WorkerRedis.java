@@ -95,7 +95,7 @@ public final class WorkerRedis {
                 new Pipeline.Shared(this::schedule, settings.commitDelayMillis(), meter),
                 ByteBuffer.allocate(RedisConnection.INPUT_BYTES));
         shared.redelivery().whenActive(this::scheduleSweep);
-        settings.discovery().offsets().serve(service::logEnds);
+        settings.discovery().offsets.serve(service::logEnds);
         ClientCommands.serve(settings.shared().peers(), shared.clients());
     }
 
@@ -108,14 +108,14 @@ public final class WorkerRedis {
             discover();
             Future<Integer> port = ports.listen();
             List<Future<Integer>> all = new ArrayList<>(List.of(port));
-            Map<ServerMode, Integer> others = discovery().settings().ports();
+            Map<ServerMode, Integer> others = discovery().settings.ports();
             others.forEach((mode, other) -> {
                 if (mode != ServerMode.REPLICA) {
                     all.add(ports.listen(mode, other));
                 }
             });
             // Each loop would get another free port.
-            boolean isFirst = LoopId.of(settings.shared().peers().self()).isFirst();
+            boolean isFirst = LoopId.of(settings.shared().peers().self).isFirst();
             if (isFirst) {
                 Integer wanted = others.get(ServerMode.REPLICA);
                 Future<Integer> replica =
@@ -193,7 +193,7 @@ public final class WorkerRedis {
     }
 
     private void discover() {
-        if (!closing && !discovery().settings().ports().isEmpty()) {
+        if (!closing && !discovery().settings.ports().isEmpty()) {
             vertx.setTimer(Discovery.TICK_MILLIS, _ -> discover());
             discovery().tick(new Announcer());
         }
@@ -210,13 +210,13 @@ public final class WorkerRedis {
         public void demoted() {
             LOG.warn(
                     "Worker {} is degraded or lacks the current map. It is closing its Redis connections, so that clients find their masters again.",
-                    settings.shared().peers().self());
+                    settings.shared().peers().self);
             List.copyOf(connections).forEach(RedisConnection::abort);
         }
 
         @Override
         public void cutOff(boolean isCutOff) {
-            String worker = settings.shared().peers().self();
+            String worker = settings.shared().peers().self;
             if (isCutOff) {
                 LOG.warn(
                         "Worker {} cannot reach most partitions. It is closing its Redis connections, so that clients use other workers.",

@@ -144,7 +144,7 @@ class ConfigCommandTest {
                 .isEqualTo("*4 $10 maxclients $2 12 $7 timeout $1 7");
         assertThat(connection.call("CONFIG REWRITE")).startsWith("-ERR").contains("maxclients");
 
-        connection.client.settings().server().changed().remove(ServerOptions.MAX_CLIENTS);
+        connection.client.settings.server().changed().remove(ServerOptions.MAX_CLIENTS);
         connection.call("CONFIG SET timeout 0");
         assertThat(connection.call("CONFIG REWRITE")).isEqualTo("+OK");
     }

@@ -212,7 +212,7 @@ class DeliveriesTest {
         var memory = FakeConnection.SETTINGS.memory().open(connection);
         var mode = new Call.Mode(
                 new Database(9), Caller.ANONYMOUS, Call.Kind.WRITE, List.of(), false, Call.NEVER_CANCELLED);
-        return new PartitionQueues(connection.client.gateway(), shared, memory, 1, () -> {})
+        return new PartitionQueues(connection.client.gateway, shared, memory, 1, () -> {})
                 .newCall(
                         0,
                         mode,

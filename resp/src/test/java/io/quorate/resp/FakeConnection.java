@@ -191,7 +191,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
     /** Closes the socket right after sending. */
     void close() {
         isOpen = false;
-        client.gateway().disconnect().closed(System.nanoTime());
+        client.gateway.disconnect.closed(System.nanoTime());
     }
 
     /** Fires timers until none is pending. */

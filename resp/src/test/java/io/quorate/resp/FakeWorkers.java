@@ -111,7 +111,7 @@ final class FakeWorkers {
         if (IDS.contains(id)) {
             settings.discovery().replicaPort(replicaPort);
         }
-        settings.discovery().offsets().serve(Map::of);
+        settings.discovery().offsets.serve(Map::of);
         var clients = FakeConnection.newRegistry();
         ClientCommands.serve(shared.peers(), clients);
         workers.put(id, new Worker(settings, clients, cutOffs, demotions));

@@ -44,7 +44,7 @@ class PubSubTest {
         assertThat(call(one, "UNSUBSCRIBE")).isEqualTo("*3 unsubscribe a :2 *3 unsubscribe b :1");
         assertThat(call(one, "PUNSUBSCRIBE other")).isEqualTo("*3 punsubscribe other :1");
         assertThat(call(one, "SUNSUBSCRIBE")).isEqualTo("*3 sunsubscribe a :0");
-        assertThat(w1.subscriptions().metrics().subscriptions()).isEqualTo(1);
+        assertThat(w1.subscriptions().metrics.subscriptions()).isEqualTo(1);
     }
 
     @Test
@@ -59,7 +59,7 @@ class PubSubTest {
 
         assertThat(replies(one)).isEqualTo("*3 message news plain *4 pmessage n?w* news plain");
         assertThat(replies(two)).isEqualTo(">3 smessage news shard");
-        assertThat(w1.subscriptions().metrics().messages()).isEqualTo(2);
+        assertThat(w1.subscriptions().metrics.messages()).isEqualTo(2);
     }
 
     @Test
@@ -177,7 +177,7 @@ class PubSubTest {
 
         assertThat(replies(next)).isEqualTo("*3 subscribe a :1");
         assertThat(List.of(one.isAborted, next.isAborted)).containsExactly(true, false);
-        assertThat(w1.subscriptions().metrics().disconnected(Reason.GAP)).isEqualTo(1);
+        assertThat(w1.subscriptions().metrics.disconnected(Reason.GAP)).isEqualTo(1);
         peers.publish("a", "x", false);
         assertThat(replies(next)).isEqualTo("*3 message a x");
     }
@@ -196,7 +196,7 @@ class PubSubTest {
         }
 
         assertThat(List.of(one.isAborted, reader.isAborted)).containsExactly(true, false);
-        assertThat(w1.subscriptions().metrics().disconnected(Reason.SLOW)).isEqualTo(1);
+        assertThat(w1.subscriptions().metrics.disconnected(Reason.SLOW)).isEqualTo(1);
     }
 
     @Test
@@ -218,7 +218,7 @@ class PubSubTest {
     void manySubscriptionsAreSharedAndEndedInSlices() {
         one.send(IntStream.range(0, 140_000).mapToObj(i -> " c" + i).collect(Collectors.joining("", "SUBSCRIBE", "")));
         peers.run(0);
-        assertThat(w1.subscriptions().metrics().subscriptions()).isBetween(1L, 10_000L);
+        assertThat(w1.subscriptions().metrics.subscriptions()).isBetween(1L, 10_000L);
         peers.run(1_000);
         assertThat(one.replies()).endsWith("c139999 :140000");
         SharedState late = peers.add("w9", FakeConnection.SCRIPTS);
@@ -235,7 +235,7 @@ class PubSubTest {
         assertThat(one.replies()).isEmpty();
         assertThat(List.of(countReceivers(w2, "c139998"), countReceivers(w2, "c139999")))
                 .containsExactly(0L, 1L);
-        assertThat(w1.subscriptions().metrics().subscriptions()).isEqualTo(1);
+        assertThat(w1.subscriptions().metrics.subscriptions()).isEqualTo(1);
     }
 
     @Test
@@ -297,7 +297,7 @@ class PubSubTest {
     void pipelinedConfirmationsWaitForTheOtherWorkers() {
         peers.frozen.add("w2");
         receive("SUBSCRIBE a", 1);
-        one.client.subscriber().received(1, 0);
+        one.client.subscriber.received(1, 0);
 
         assertThat(call(one, "SUBSCRIBE a")).isEmpty();
         peers.run(PeerQueries.TIMEOUT_MILLIS);
@@ -307,7 +307,7 @@ class PubSubTest {
     /** Runs a command of a pipeline in which each takes one byte. */
     private void receive(String command, int following) {
         int ended = one.metered.size();
-        one.client.subscriber().received(1, following);
+        one.client.subscriber.received(1, following);
         one.send(command);
         for (int millis = 0; millis < 10 && one.metered.size() == ended; millis++) {
             peers.run(1);
@@ -390,7 +390,7 @@ class PubSubTest {
 
     private long countReceivers(SharedState worker, String channel) {
         peers.run(0);
-        return worker.subscriptions().counts().countReceivers(Bytes.utf8(channel), false);
+        return worker.subscriptions().counts.countReceivers(Bytes.utf8(channel), false);
     }
 
     private String call(FakeConnection connection, String line) {

@@ -133,9 +133,9 @@ class SentinelPortTest {
     @Test
     void theOffsetsAreThoseOfTheLogs() {
         elect("w1", 1);
-        workers.settings("w1").discovery().offsets().serve(() -> Map.of(0, 30L, 1, 12L));
-        workers.settings("w2").discovery().offsets().serve(() -> Map.of(0, 25L, 1, 12L));
-        workers.settings("w3").discovery().offsets().serve(() -> Map.of(0, 30L, 1, 13L));
+        workers.settings("w1").discovery().offsets.serve(() -> Map.of(0, 30L, 1, 12L));
+        workers.settings("w2").discovery().offsets.serve(() -> Map.of(0, 25L, 1, 12L));
+        workers.settings("w3").discovery().offsets.serve(() -> Map.of(0, 30L, 1, 13L));
 
         assertThat(replication("w1", ServerMode.STANDALONE))
                 .contains("ip=h2,port=4,state=online,offset=37,lag=0 ", "master_repl_offset:43 ");

@@ -87,7 +87,7 @@ class WithdrawnCallsTest {
         leaving.send("C");
         flushes.remove().run();
         leaving.isOpen = false;
-        leaving.cluster.disconnect().closed(System.nanoTime());
+        leaving.cluster.disconnect.closed(System.nanoTime());
     }
 
     private void reply(int commands) {
@@ -100,7 +100,7 @@ class WithdrawnCallsTest {
         reply(3);
         assertThat(staying.replies).containsExactly(Reply.OK, Reply.OK);
         assertThat(leaving.replies).singleElement().isInstanceOf(Reply.ErrorReply.class);
-        assertThat(leaving.cluster.disconnect().isAbandoned()).isTrue();
+        assertThat(leaving.cluster.disconnect.isAbandoned()).isTrue();
     }
 
     @Test
@@ -129,8 +129,8 @@ class WithdrawnCallsTest {
     @Test
     void aFailureAbandonsTheCallsAfterIt() {
         callbacks.remove().accept(new RedisOutcome.Unknown());
-        assertThat(leaving.cluster.disconnect().isAbandoned()).isTrue();
-        assertThat(staying.cluster.disconnect().isAbandoned()).isFalse();
+        assertThat(leaving.cluster.disconnect.isAbandoned()).isTrue();
+        assertThat(staying.cluster.disconnect.isAbandoned()).isFalse();
     }
 
     @ParameterizedTest

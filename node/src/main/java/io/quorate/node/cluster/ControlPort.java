@@ -37,7 +37,7 @@ final class ControlPort implements AutoCloseable {
     }
 
     private final ServerSocket server;
-    private final String token;
+    final String token;
     private final Handler handler;
 
     /** Opens the port, with a new token. */
@@ -52,10 +52,6 @@ final class ControlPort implements AutoCloseable {
 
     int port() {
         return server.getLocalPort();
-    }
-
-    String token() {
-        return token;
     }
 
     private void accept() {

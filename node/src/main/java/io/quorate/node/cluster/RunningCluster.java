@@ -167,7 +167,7 @@ public final class RunningCluster {
         ControlPort opened = new ControlPort(this::handle);
         control = opened;
         NodeProcess self = NodeProcess.of(ProcessHandle.current(), List.of("up"));
-        new ControlFile(ControlFile.FORMAT, opened.port(), opened.token(), vertx.isEmpty(), self)
+        new ControlFile(ControlFile.FORMAT, opened.port(), opened.token, vertx.isEmpty(), self)
                 .write(directory.controlFile());
     }
 

@@ -38,7 +38,7 @@ public final class Member {
 
     final DirectoryStart.Prepared directory;
     final SecurityTasks security;
-    private final NodeContext context;
+    public final NodeContext context;
     private final AtomicReference<List<String>> knownControllers;
 
     private Member(NodeConfig wanted) throws IOException, StartupException, InvalidSettingsException {
@@ -110,10 +110,6 @@ public final class Member {
     private static boolean isFree(Network network) {
         return IntStream.of(network.port(), network.peerPort())
                 .allMatch(port -> Network.bindProblem(network.host(), port).isEmpty());
-    }
-
-    public NodeContext context() {
-        return context;
     }
 
     /** The URLs of the cluster's controllers as far as they are known. */

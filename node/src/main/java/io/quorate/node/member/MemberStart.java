@@ -47,7 +47,7 @@ public final class MemberStart {
     /** @param onFailure receives the message if the node has to stop */
     public MemberStart(Member member, WorkerLoops loops, Consumer<String> onFailure) {
         this.member = member;
-        this.node = member.context();
+        this.node = member.context;
         this.directory = member.directory;
         this.home = Member.home(node.config(), directory.snapshot().files());
         this.loops = loops;
@@ -55,7 +55,7 @@ public final class MemberStart {
         this.onFailure = onFailure;
         this.snapshots = NodeSnapshots.attach(loops.first(), directory.snapshot());
         snapshots.changeSavePoints(node.config().member().savePoints());
-        loops.telemetry()
+        loops.telemetry
                 .snapshots(
                         () -> snapshots.status().lastSave(),
                         () -> snapshots.status().failures());

@@ -31,7 +31,7 @@ final class ConfigReader {
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[]");
     private static final Pattern ASSIGNMENT = Pattern.compile("--([\\w-]+)=(.*)", Pattern.DOTALL);
 
-    private final List<Line> lines = new ArrayList<>();
+    final List<Line> lines = new ArrayList<>();
     private List<Bytes> standardInput = List.of();
     private int files;
 
@@ -64,10 +64,6 @@ final class ConfigReader {
             reader.add("Command line", Bytes.utf8(option), 0);
         }
         return reader;
-    }
-
-    List<Line> lines() {
-        return lines;
     }
 
     List<Bytes> standardInput() {

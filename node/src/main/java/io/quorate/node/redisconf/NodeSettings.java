@@ -53,7 +53,7 @@ public final class NodeSettings {
         List<DeclaredUser> users = Users.of(config, settings);
         // The HTTP API can do much of what renamed commands did, so it stays on this machine unless the user asks for
         // more.
-        boolean staysLocal = !config.renames().isEmpty() && Hosts.isAlone(settings) && !settings.isGiven(Setting.HOST);
+        boolean staysLocal = !config.renames.isEmpty() && Hosts.isAlone(settings) && !settings.isGiven(Setting.HOST);
         RedisServerConfig redis = new RedisServerConfig(
                 Optional.of(config.files()),
                 config.savePoints(),
@@ -162,7 +162,7 @@ public final class NodeSettings {
 
     private void renames() throws InvalidSettingsException {
         List<String> renames = new ArrayList<>();
-        for (Line line : config.renames()) {
+        for (Line line : config.renames) {
             String rename = String.join("=", line.values());
             if (line.values().size() != 2 || !rename.matches("[^\\s=]+=\\S*")) {
                 throw line.error("needs a command, and a new name without spaces or \"\".");

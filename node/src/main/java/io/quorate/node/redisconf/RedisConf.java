@@ -58,8 +58,10 @@ public final class RedisConf {
 
     private final Map<String, Line> last = new HashMap<>();
     private final Map<Refusal, Line> refusable = new HashMap<>();
-    private final List<Line> users = new ArrayList<>();
-    private final List<Line> renames = new ArrayList<>();
+
+    /** The lines of users and roles. */
+    final List<Line> users = new ArrayList<>();
+    final List<Line> renames = new ArrayList<>();
     private final Set<String> ignored = new LinkedHashSet<>();
     private final Path workingDirectory;
     private final List<Bytes> standardInput;
@@ -80,7 +82,7 @@ public final class RedisConf {
             throws InvalidSettingsException {
         ConfigReader reader = ConfigReader.read(arguments, environment, input, workingDirectory);
         RedisConf config = new RedisConf(workingDirectory, reader.standardInput());
-        for (Line line : reader.lines()) {
+        for (Line line : reader.lines) {
             config.add(line);
         }
         for (Refusal refusal : Refusal.values()) {
@@ -99,7 +101,7 @@ public final class RedisConf {
     private void add(Line given) throws InvalidSettingsException {
         String name = given.name();
         Optional<Refusal> refusal = Stream.of(Refusal.values())
-                .filter(each -> each.names().contains(name))
+                .filter(each -> each.names.contains(name))
                 .findFirst();
         if (refusal.equals(Optional.of(Refusal.LOADMODULE))) {
             // Every line counts, not only the last.
@@ -191,15 +193,6 @@ public final class RedisConf {
     /** The lines of {@code save} add up, and an empty one removes those before it. */
     String savePoints() {
         return savePoints.orElse("3600 1 300 100 60 10000");
-    }
-
-    List<Line> renames() {
-        return renames;
-    }
-
-    /** The lines of users and roles. */
-    List<Line> users() {
-        return users;
     }
 
     /** Redis's working directory. */

@@ -49,17 +49,13 @@ enum Refusal {
 
     private final String harmless;
     private final String problem;
-    private final List<String> names;
+    final List<String> names;
 
     /** @param harmless the pattern of the values that ask for nothing */
     Refusal(String harmless, String problem, String... names) {
         this.harmless = harmless;
         this.problem = problem;
         this.names = List.of(names);
-    }
-
-    List<String> names() {
-        return names;
     }
 
     /** Whether it counts only if a TLS port is open. */

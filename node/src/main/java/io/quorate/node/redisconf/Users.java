@@ -82,10 +82,10 @@ final class Users {
     private static List<Line> lines(RedisConf config) throws InvalidSettingsException {
         Optional<Line> naming = config.nonEmpty(Directive.ACLFILE);
         if (naming.isEmpty()) {
-            return config.users();
+            return config.users;
         }
-        if (!config.users().isEmpty()) {
-            throw config.users().getFirst().error("cannot be used together with aclfile. Move the line to that file.");
+        if (!config.users.isEmpty()) {
+            throw config.users.getFirst().error("cannot be used together with aclfile. Move the line to that file.");
         }
         Path file = naming.get().path(config.directory());
         List<Bytes> texts = ConfigReader.lines(file, naming.get());

@@ -27,7 +27,7 @@ class ControlPortTest {
     @Test
     void aCallerWithTheTokenIsServed() throws Exception {
         try (ControlPort port = new ControlPort((action, id) -> action + " " + id)) {
-            ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token(), true, SELF);
+            ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token, true, SELF);
 
             assertThat(ControlPort.call(file, "stop", "w1", TIMEOUT_MILLIS)).isEqualTo("stop w1");
         }
@@ -39,7 +39,7 @@ class ControlPortTest {
             throw new CommandFailedException("not now");
         };
         try (ControlPort port = new ControlPort(refusing)) {
-            ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token(), true, SELF);
+            ControlFile file = new ControlFile(ControlFile.FORMAT, port.port(), port.token, true, SELF);
 
             assertThatThrownBy(() -> ControlPort.call(file, "stop", "w1", TIMEOUT_MILLIS))
                     .isInstanceOf(CommandFailedException.class)

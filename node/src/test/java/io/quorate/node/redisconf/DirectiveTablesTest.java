@@ -33,7 +33,7 @@ class DirectiveTablesTest {
                         Stream.of(Directive.values()).map(Directive::text).toList());
         assertThat(firstColumn("Directives that stop the start"))
                 .containsExactlyElementsOf(Stream.of(Refusal.values())
-                        .flatMap(refusal -> refusal.names().stream())
+                        .flatMap(refusal -> refusal.names.stream())
                         .toList());
     }
 

@@ -209,7 +209,7 @@ class RedisConfTest {
         assertThat(Stream.of(
                                 RedisConf.IGNORED.stream(),
                                 Stream.of(Directive.values()).map(Directive::text),
-                                Stream.of(Refusal.values()).flatMap(refusal -> refusal.names().stream()),
+                                Stream.of(Refusal.values()).flatMap(refusal -> refusal.names.stream()),
                                 OwnSettings.byName().keySet().stream())
                         .flatMap(names -> names))
                 .doesNotHaveDuplicates();

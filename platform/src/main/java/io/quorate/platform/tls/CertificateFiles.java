@@ -21,7 +21,7 @@ public final class CertificateFiles {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
     private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
 
-    private final Path location;
+    final Path location;
     private final Path chain;
     private final Path key;
     private final Optional<Path> ca;
@@ -78,10 +78,6 @@ public final class CertificateFiles {
 
     boolean namesUsers() {
         return options.namesUsers();
-    }
-
-    Path location() {
-        return location;
     }
 
     /** The identity that the certificate gives to a node; empty if it is only for clients. */

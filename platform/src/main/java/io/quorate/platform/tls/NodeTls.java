@@ -111,7 +111,7 @@ public final class NodeTls {
         Optional<String> mismatch = certificate().identityMismatch(part);
         if (mismatch.isPresent()) {
             String line =
-                    "The certificate in " + files.orElseThrow().location() + " cannot be used for mTLS between nodes: "
+                    "The certificate in " + files.orElseThrow().location + " cannot be used for mTLS between nodes: "
                             + mismatch.get() + ". Create a node certificate with 'quorate cert " + part + "'";
             if (required) {
                 throw new InvalidCertificateException(

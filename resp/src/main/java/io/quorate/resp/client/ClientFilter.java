@@ -53,7 +53,7 @@ public final class ClientFilter implements Predicate<ClientState> {
     }
 
     public static boolean hasType(ClientState client, Bytes type) {
-        return Arguments.keyword(type).equals(client.subscriber().isSubscribed() ? "PUBSUB" : "NORMAL");
+        return Arguments.keyword(type).equals(client.subscriber.isSubscribed() ? "PUBSUB" : "NORMAL");
     }
 
     @Override

@@ -46,7 +46,9 @@ public final class ClientRegistry {
     private final AtomicInteger blocked = new AtomicInteger();
 
     private final ConcurrentMap<Long, ClientState> ofAllLoops;
-    private final Executor loop;
+
+    /** Runs tasks on this registry's event loop. Thread-safe. */
+    public final Executor loop;
     private final long idsAbove;
     private long opened;
     private CommandStats stats = new CommandStats();
@@ -65,11 +67,6 @@ public final class ClientRegistry {
         this.clock = clock;
     }
 
-    /** Runs tasks on this registry's event loop. Thread-safe. */
-    public Executor loop() {
-        return loop;
-    }
-
     public long nanos() {
         return clock.getAsLong();
     }
@@ -81,16 +78,16 @@ public final class ClientRegistry {
     }
 
     public void add(ClientState client) {
-        clients.put(client.id(), client);
-        ofAllLoops.put(client.id(), client);
+        clients.put(client.id, client);
+        ofAllLoops.put(client.id, client);
     }
 
     public void remove(ClientState client) {
-        clients.remove(client.id());
-        ofAllLoops.remove(client.id());
+        clients.remove(client.id);
+        ofAllLoops.remove(client.id);
         client.stopPushes();
-        listings.disconnected(client.id());
-        pages.disconnected(client.id());
+        listings.disconnected(client.id);
+        pages.disconnected(client.id);
     }
 
     public Collection<ClientState> all() {
@@ -116,7 +113,7 @@ public final class ClientRegistry {
         if (client == null || clients.containsKey(id)) {
             action.accept(find(id));
         } else {
-            ClientRegistry owner = client.registry();
+            ClientRegistry owner = client.registry;
             owner.loop.execute(() -> action.accept(owner.find(id)));
         }
     }
@@ -157,8 +154,8 @@ public final class ClientRegistry {
     /** Publishes an event to the subscribers on the Sentinel port. */
     public void announce(String channel, String message) {
         for (ClientState client : List.copyOf(all())) {
-            if (client.settings().mode() == ServerMode.SENTINEL && client.isAdmitted()) {
-                SentinelEvents.deliver(client.subscriber(), Bytes.utf8(channel), Bytes.utf8(message));
+            if (client.settings.mode() == ServerMode.SENTINEL && client.isAdmitted()) {
+                SentinelEvents.deliver(client.subscriber, Bytes.utf8(channel), Bytes.utf8(message));
             }
         }
     }

@@ -34,16 +34,18 @@ import org.jspecify.annotations.Nullable;
 /** The state of one connection: identity, client metadata and the open transaction. Confined to the event loop. */
 public final class ClientState {
 
-    private final long id;
-    private final String remote;
-    private final String local;
-    private final ClientRegistry registry;
-    private final GatewayClient gateway;
-    private final RedisSettings settings;
-    private final ClientMemory.Account memory;
-    private final Subscriber subscriber;
+    public final long id;
 
-    private final BlockingState blocking;
+    /** The client's address and port. */
+    public final String remote;
+    private final String local;
+    public final ClientRegistry registry;
+    public final GatewayClient gateway;
+    public final RedisSettings settings;
+    public final ClientMemory.Account memory;
+    public final Subscriber subscriber;
+
+    public final BlockingState blocking;
     private final long startNanos = System.nanoTime();
 
     private WatchedKeys watched = new WatchedKeys();
@@ -72,7 +74,9 @@ public final class ClientState {
     /** The number of the selected database. A connection can be older than the cluster's {@link Numbering}. */
     private int selected;
 
-    private boolean invalidDatabase;
+    /** Whether the last SELECT failed. */
+    public boolean hasInvalidDatabase;
+
     private Caller caller;
 
     /** Whether the caller has been accepted, so that the client has no reason to authenticate again. */
@@ -97,7 +101,7 @@ public final class ClientState {
         this.local = local;
         this.registry = registry;
         this.gateway = gateway.apply(this::caller);
-        this.settings = this.gateway.settings();
+        this.settings = this.gateway.settings;
         this.memory = memory;
 
         this.activeNanos = registry.nanos();
@@ -149,7 +153,7 @@ public final class ClientState {
     public boolean isAdmitted() {
         return permissions().allowsAnything()
                 || (settings.mode() == ServerMode.SENTINEL
-                        && !settings.discovery().settings().sentinelAuth());
+                        && !settings.discovery().settings.sentinelAuth());
     }
 
     /** Whether this is the node's own loader. */
@@ -162,38 +166,9 @@ public final class ClientState {
         return caller.isAnonymous() ? "default" : caller.user();
     }
 
-    /** The client's address and port. */
-    public String remote() {
-        return remote;
-    }
-
     /** The client's address, without the port. */
     public String address() {
         return remote.substring(0, Math.max(0, remote.lastIndexOf(':')));
-    }
-
-    public long id() {
-        return id;
-    }
-
-    public ClientRegistry registry() {
-        return registry;
-    }
-
-    public GatewayClient gateway() {
-        return gateway;
-    }
-
-    public RedisSettings settings() {
-        return settings;
-    }
-
-    public BlockingState blocking() {
-        return blocking;
-    }
-
-    public Subscriber subscriber() {
-        return subscriber;
     }
 
     public SharedState shared() {
@@ -213,11 +188,6 @@ public final class ClientState {
         }
     }
 
-    /** Whether the last SELECT failed. */
-    public boolean hasInvalidDatabase() {
-        return invalidDatabase;
-    }
-
     public Database database() {
         return settings.numbering().database(selected);
     }
@@ -229,11 +199,7 @@ public final class ClientState {
 
     public void select(int number) {
         selected = number;
-        invalidDatabase = false;
-    }
-
-    public void selectFailed() {
-        invalidDatabase = true;
+        hasInvalidDatabase = false;
     }
 
     public void silence(long replies) {
@@ -308,10 +274,6 @@ public final class ClientState {
         return watched.memoryBytes + (transaction == null ? 0 : transaction.memoryBytes);
     }
 
-    public ClientMemory.Account memory() {
-        return memory;
-    }
-
     public void begin() {
         transaction = new Transaction(selected);
     }
@@ -344,7 +306,7 @@ public final class ClientState {
 
     /** Returns this connection's line in CLIENT LIST. redis-py 4 fails unless it has all of Redis's buffers. */
     public String line() {
-        int queued = transaction == null ? -1 : transaction.commands().size();
+        int queued = transaction == null ? -1 : transaction.commands.size();
         return "id=" + id + " addr=" + remote + " laddr=" + local + " name="
                 + name.asUtf8().orElseThrow() + " age="
                 + ageSeconds() + " idle=" + TimeUnit.NANOSECONDS.toSeconds(registry.nanos() - activeNanos) + " flags="
@@ -352,7 +314,7 @@ public final class ClientState {
                 + " db=" + selected + " sub=" + subscriber.count(Topic.Kind.CHANNEL) + " psub="
                 + subscriber.count(Topic.Kind.PATTERN) + " ssub=" + subscriber.count(Topic.Kind.SHARD_CHANNEL)
                 + " multi=" + queued + " watch="
-                + watched.revisions().size() + " qbuf=" + subscriber.output.unparsedBytes() + " qbuf-free=0 argv-mem="
+                + watched.revisions.size() + " qbuf=" + subscriber.output.unparsedBytes() + " qbuf-free=0 argv-mem="
                 + subscriber.output.pendingBytes() + " obl=0 oll=0 omem="
                 + subscriber.output.unsentBytes()
                 + " tot-mem=" + memory.heldBytes() + " cmd="
@@ -361,7 +323,7 @@ public final class ClientState {
                 + " redir=" + (tracker == null ? -1 : tracker.redirect) + " lib-name="
                 + Errors.abbreviate(library) + " lib-ver="
                 + Errors.abbreviate(libraryVersion)
-                + " resp=" + protocol + " worker=" + settings.shared().peers().self() + "\n";
+                + " resp=" + protocol + " worker=" + settings.shared().peers().self + "\n";
     }
 
     public AddressLists.Connection connection() {

@@ -78,6 +78,6 @@ public sealed interface Prepared {
 
     /** Returns a command that runs the scan in its turn. */
     static Exclusive inTurn(ScanQueue queue, ClientState client, Work scan) {
-        return new Exclusive(callback -> queue.run(client.id(), scan::start, callback));
+        return new Exclusive(callback -> queue.run(client.id, scan::start, callback));
     }
 }

@@ -13,7 +13,7 @@ public final class Transaction {
     /** The memory of a watched key or a queued command, in addition to its arguments. */
     static final int ENTRY_BYTES = 128;
 
-    private final List<Prepared> commands = new ArrayList<>();
+    public final List<Prepared> commands = new ArrayList<>();
     private long replyBytes;
     long memoryBytes;
     private boolean aborted;
@@ -30,10 +30,6 @@ public final class Transaction {
     /** Whether it has a SELECT of another database. */
     public boolean selects() {
         return selects;
-    }
-
-    public List<Prepared> commands() {
-        return commands;
     }
 
     public long memoryBytes() {

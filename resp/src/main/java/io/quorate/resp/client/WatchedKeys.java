@@ -10,14 +10,10 @@ import java.util.Set;
 
 /** The keys watched for the next transaction. */
 public final class WatchedKeys {
-    private final Map<Bytes, Revision> revisions = new LinkedHashMap<>();
-    private final Set<Integer> partitions = new LinkedHashSet<>();
+    public final Map<Bytes, Revision> revisions = new LinkedHashMap<>();
+    public final Set<Integer> partitions = new LinkedHashSet<>();
     long memoryBytes;
     private boolean failed;
-
-    public Set<Integer> partitions() {
-        return partitions;
-    }
 
     /** Counts keys whose revisions have been requested. */
     public void add(Set<Integer> inPartitions, List<Bytes> keys) {
@@ -34,9 +30,5 @@ public final class WatchedKeys {
 
     public boolean hasFailed() {
         return failed;
-    }
-
-    public Map<Bytes, Revision> revisions() {
-        return revisions;
     }
 }

@@ -49,8 +49,8 @@ final class AckWait {
      */
     AckWait(ClientState client, long wanted, long timeoutMillis, LongConsumer callback) {
         this.client = client;
-        this.gateway = client.gateway();
-        this.writes = gateway.writes();
+        this.gateway = client.gateway;
+        this.writes = gateway.writes;
         this.wanted = Math.min(wanted, Integer.MAX_VALUE);
         this.hasTimeout = timeoutMillis > 0;
         this.deadlineNanos =
@@ -81,8 +81,8 @@ final class AckWait {
     private void repeat() {
         probeEach(this::needsMoreAcks, () -> {
             if (remainingMillis() > 0
-                    && gateway.disconnect().isOpen()
-                    && (hasTimeout || !gateway.disconnect().isInputClosed())
+                    && gateway.disconnect.isOpen()
+                    && (hasTimeout || !gateway.disconnect.isInputClosed())
                     && writes.all().stream().anyMatch(this::needsMoreAcks)) {
                 gateway.after(Math.min(PAUSE_MILLIS, remainingMillis()), this::repeat);
             } else {
@@ -104,7 +104,7 @@ final class AckWait {
     private long remainingMillis() {
         return hasTimeout
                 ? TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime())
-                : gateway.settings().requestTimeoutMillis();
+                : gateway.settings.requestTimeoutMillis();
     }
 
     private void probeEach(Predicate<WriteTracker.LastWrite> isWanted, Runnable then) {
@@ -120,7 +120,7 @@ final class AckWait {
                 : wanted + 1 >= write.replicas() ? WriteRequest.ALL : (int) wanted + 1;
         Bytes key = probeKey(write.partition()).orElseThrow();
         WriteRequest request = WriteRequest.of(new Command.Get(key)).withAcks(acks);
-        long timeoutMillis = Math.min(remainingMillis(), gateway.settings().requestTimeoutMillis());
+        long timeoutMillis = Math.min(remainingMillis(), gateway.settings.requestTimeoutMillis());
         gateway.write(request, timeoutMillis, outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
                 writes.applied(write.partition(), applied);

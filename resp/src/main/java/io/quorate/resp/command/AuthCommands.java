@@ -69,10 +69,10 @@ final class AuthCommands {
      * @param given the user name, if there is one, and the secret
      */
     static Prepared authenticate(ClientState client, int protocol, List<Bytes> given, Supplier<Reply> onSuccess) {
-        RedisSettings settings = client.settings();
+        RedisSettings settings = client.settings;
         boolean isDefault = given.size() == 1 || given.getFirst().equals(DEFAULT_USER);
         String defaultUser = settings.mode() == ServerMode.SENTINEL
-                ? settings.discovery().settings().sentinelUser()
+                ? settings.discovery().settings.sentinelUser()
                 : AclUser.DEFAULT;
         var credentials = new Credentials(isDefault ? defaultUser : text(given.getFirst()), text(given.getLast()));
         // The reply if the credentials were not needed.
@@ -88,7 +88,7 @@ final class AuthCommands {
         };
         return new Prepared.Authentication(
                 protocol,
-                callback -> client.gateway()
+                callback -> client.gateway
                         .<AuthResult>retrying(
                                 (_, done) -> settings.access().authenticate(credentials, client.address(), done),
                                 AuthResult.Busy.class::isInstance,
@@ -100,7 +100,7 @@ final class AuthCommands {
     }
 
     private static Prepared acl(Arguments arguments, ClientState client) throws CommandException {
-        AccessService access = client.settings().access();
+        AccessService access = client.settings.access();
         String subcommand = arguments.keyword(1);
         boolean hasArity = switch (subcommand) {
             case "WHOAMI", "USERS", "LIST" -> arguments.count() == 2;
@@ -138,13 +138,13 @@ final class AuthCommands {
 
     private static Optional<AclUser> find(ClientState client, String name) {
         return AclUser.find(
-                client.settings().access(), client.gateway().service().numbering(), name);
+                client.settings.access(), client.gateway.service().numbering(), name);
     }
 
     private static Reply list(ClientState client) throws CommandException {
         List<Reply> lines = new ArrayList<>();
         long chars = 0;
-        for (String name : AclUser.names(client.settings().access().rules())) {
+        for (String name : AclUser.names(client.settings.access().rules())) {
             String line = find(client, name).orElseThrow().line();
             chars += line.length();
             if (chars > MAX_LIST_CHARS) {

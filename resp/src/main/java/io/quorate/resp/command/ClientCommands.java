@@ -56,7 +56,7 @@ public final class ClientCommands {
             }
             case "GETNAME" ->
                 new Prepared.Immediate(() -> client.name.isEmpty() ? Reply.NULL : new Reply.Bulk(client.name));
-            case "ID" -> Prepared.ofReply(new Reply.Int(client.id()));
+            case "ID" -> Prepared.ofReply(new Reply.Int(client.id));
             case "INFO" -> {
                 // The pipeline records an immediate command only after its reply is known.
                 client.startCommand();
@@ -74,7 +74,7 @@ public final class ClientCommands {
             case "SETINFO" -> setInfo(arguments, client);
             case "NO-EVICT" -> {
                 boolean isOn = isOn(arguments);
-                yield Prepared.ofAction(() -> client.memory().isProtected = isOn);
+                yield Prepared.ofAction(() -> client.memory.isProtected = isOn);
             }
             case "NO-TOUCH" -> noTouch(isOn(arguments), client);
             default -> throw Errors.subcommand("CLIENT", arguments.at(1));
@@ -91,7 +91,7 @@ public final class ClientCommands {
 
     /** Only the eviction policies that follow reads record them, and they do so for all clients. */
     private static Prepared noTouch(boolean isOn, ClientState client) throws CommandException {
-        SizeLimit limit = client.settings().config().get().limitOf(client.database());
+        SizeLimit limit = client.settings.config().get().limitOf(client.database());
         if (isOn && limit.maxBytes() > 0 && limit.policy().label().matches(".*-(lru|lfu)")) {
             throw new CommandException("ERR CLIENT NO-TOUCH is not supported with the policy "
                     + limit.policy().label() + ", which counts the reads of all clients");
@@ -114,13 +114,13 @@ public final class ClientCommands {
     /** Closes connections at all workers. The caller's own is closed after its reply. */
     private static Prepared kill(Arguments arguments, ClientState client) throws CommandException {
         client.require(client.permissions().admin(), "CLIENT KILL");
-        client.gateway().requirePartitioning();
+        client.gateway.requirePartitioning();
         boolean isByAddress = arguments.count() == 3;
         List<Bytes> words = isByAddress ? List.of(Bytes.utf8("ADDR"), arguments.at(2)) : arguments.from(2);
         ClientFilter filter = new ClientFilter(new Arguments(words));
         return new Prepared.Exclusive(callback -> {
             boolean killsItself = (isByAddress || filter.includesCaller) && filter.test(client);
-            long own = kill(client.registry(), filter.and(other -> other != client)) + (killsItself ? 1 : 0);
+            long own = kill(client.registry, filter.and(other -> other != client)) + (killsItself ? 1 : 0);
             Function<Collection<Reply>, Reply> combine = replies -> {
                 long all = own;
                 for (Reply reply : replies) {
@@ -131,7 +131,7 @@ public final class ClientCommands {
             client.shared().peers().queryAll(new PeerQuery(PeerQuery.Kind.KILL_CLIENTS, words), combine, reply -> {
                 callback.accept(reply);
                 if (killsItself) {
-                    client.gateway().after(1, client.subscriber().output::abort);
+                    client.gateway.after(1, client.subscriber.output::abort);
                 }
             });
         });
@@ -139,7 +139,7 @@ public final class ClientCommands {
 
     private static long kill(ClientRegistry registry, Predicate<ClientState> filter) {
         List<ClientState> victims = registry.all().stream().filter(filter).toList();
-        victims.forEach(victim -> victim.subscriber().output.abort());
+        victims.forEach(victim -> victim.subscriber.output.abort());
         return victims.size();
     }
 
@@ -153,8 +153,8 @@ public final class ClientCommands {
         };
         String user = client.user();
         Function<ClientState, Boolean> unblock =
-                other -> other.user().equals(user) && other.blocking().unblock(reply);
-        ClientRegistry registry = client.registry();
+                other -> other.user().equals(user) && other.blocking.unblock(reply);
+        ClientRegistry registry = client.registry;
         // Only a command that needs no other loop can wait for the EXEC of its transaction.
         return registry.isOnOtherLoop(id)
                 ? Prepared.deferredReply(
@@ -189,12 +189,12 @@ public final class ClientCommands {
             for (Bytes given : arguments.from(3)) {
                 ids.add(Arguments.number(given).orElseThrow(() -> new CommandException("ERR Invalid client ID")));
             }
-            return Prepared.deferredReply(callback -> list(ids, client.registry(), callback));
+            return Prepared.deferredReply(callback -> list(ids, client.registry, callback));
         }
         List<Bytes> type = type(arguments);
         PeerQueries peers = client.shared().peers();
-        Predicate<String> workers = client.subscriber().view.workers();
-        Supplier<String> own = () -> workers.test(peers.self()) ? lines(client.registry(), type) : "";
+        Predicate<String> workers = client.subscriber.view.workers();
+        Supplier<String> own = () -> workers.test(peers.self) ? lines(client.registry, type) : "";
         return Prepared.deferredReply(callback -> peers.query(
                 workers,
                 new PeerQuery(PeerQuery.Kind.CLIENTS, type),

@@ -59,7 +59,7 @@ public final class ClusterCommands {
 
     private static Preparation onClusterPort(Preparation handler) {
         return (arguments, client) -> {
-            if (client.settings().mode() != ServerMode.CLUSTER) {
+            if (client.settings.mode() != ServerMode.CLUSTER) {
                 // Clients detect a standalone server by this text.
                 throw new CommandException("ERR This instance has cluster support disabled");
             }
@@ -71,14 +71,14 @@ public final class ClusterCommands {
     public static Optional<Reply> redirect(CommandSpec<?> spec, Arguments arguments, ClientState client) {
         List<Bytes> keys = spec.keys(arguments);
         if (keys.isEmpty()
-                || !client.watched().partitions().isEmpty()
+                || !client.watched().partitions.isEmpty()
                 || client.transaction()
-                        .filter(open -> !open.commands().isEmpty())
+                        .filter(open -> !open.commands.isEmpty())
                         .isPresent()) {
             return Optional.empty();
         }
         int slot = Partitioning.slot(keys.getFirst());
-        Optional<Node> owner = client.settings().discovery().redirect(slot);
+        Optional<Node> owner = client.settings.discovery().redirect(slot);
         return owner.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Errors.failure("MOVED " + slot + " " + owner.get().address()));
@@ -102,18 +102,18 @@ public final class ClusterCommands {
                     ? ListingCommands.count(client, scans)
                     : ListingCommands.keys(client, scans, new Glob(Bytes.utf8("*")), arguments.integer(3));
         }
-        Discovery discovery = client.settings().discovery();
+        Discovery discovery = client.settings.discovery();
         Topology topology = discovery.topology(ServerMode.CLUSTER);
-        long epoch = client.gateway().map().version();
+        long epoch = client.gateway.map().version();
         if (subcommand.equals("SHARDS")) {
             return Prepared.deferredReply(
-                    callback -> discovery.offsets().refresh(() -> callback.accept(shards(topology, discovery))));
+                    callback -> discovery.offsets.refresh(() -> callback.accept(shards(topology, discovery))));
         }
         return Prepared.ofReply(
                 switch (subcommand) {
                     case "SLOTS" -> Reply.array(topology.ranges(), ClusterCommands::slots);
                     case "NODES" -> nodes(topology, discovery, epoch);
-                    case "INFO" -> info(topology, discovery, client.gateway().map());
+                    case "INFO" -> info(topology, discovery, client.gateway.map());
                     case "MYID", "MYSHARDID" ->
                         discovery
                                 .self(ServerMode.CLUSTER)
@@ -180,7 +180,7 @@ public final class ClusterCommands {
                     host,
                     host,
                     Reply.bulk("master"),
-                    new Reply.Int(discovery.offsets().entriesOf(node)),
+                    new Reply.Int(discovery.offsets.entriesOf(node)),
                     Reply.bulk(discovery.isDown(node) ? "fail" : "online"));
             List<Reply> bounds = ranges.stream()
                     .flatMap(range -> Stream.<Reply>of(new Reply.Int(range.first()), new Reply.Int(range.last())))

@@ -63,7 +63,7 @@ public final class CommandTable {
         if (spec.name().equals("MOVE") || spec.name().equals("COPY")) {
             // They can name another database, so their keys do not tell all their partitions.
             return (arguments, client) -> new Prepared.Keyed(
-                    spec, CopyCommands.withCodes(arguments, client.settings().numbering()), Optional.empty());
+                    spec, CopyCommands.withCodes(arguments, client.settings.numbering()), Optional.empty());
         }
         if (spec.name().equals("MEMORY")) {
             return (arguments, client) -> ServerCommands.memoryReport(arguments, client)
@@ -76,7 +76,7 @@ public final class CommandTable {
             var context = new Keyspace.Context(
                     Database.SHARDED,
                     InjectedFaults.wallMillis(),
-                    client.settings().maxValueBytes(),
+                    client.settings.maxValueBytes(),
                     KeyspaceEvents.NONE,
                     RedisEnvironment.NONE);
             return Prepared.ofReply(spec.handler().run(arguments, new Keyspace(context, _ -> Optional.empty())));

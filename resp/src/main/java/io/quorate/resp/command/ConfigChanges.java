@@ -99,7 +99,7 @@ final class ConfigChanges {
                 if (!SAVE_POINTS.matcher(value).matches()) {
                     throw failed(name, "Invalid save parameters");
                 }
-                if (!value.isEmpty() && client.settings().server().snapshots().isEmpty()) {
+                if (!value.isEmpty() && client.settings.server().snapshots().isEmpty()) {
                     throw failed(name, "only a node of 'quorate serve' or 'quorate redis-server' writes snapshots");
                 }
                 savePoints = Optional.of(value);
@@ -160,11 +160,11 @@ final class ConfigChanges {
     /** Where the default limit cannot be changed, or CONFIG GET would not show it, only the current value is accepted. */
     private boolean changesLimit(String name, String value) throws CommandException {
         boolean isCurrent = value.equals(current.get(name));
-        client.gateway().requirePartitioning();
+        client.gateway.requirePartitioning();
         String obstacle = "";
         if (client.database().isSharded()) {
             obstacle = "the selected database is sharded, so it cannot have a limit; select another";
-        } else if (client.settings().config().get().hasOwnLimit(client.database())) {
+        } else if (client.settings.config().get().hasOwnLimit(client.database())) {
             obstacle = "the selected database has a limit of its own; use 'quorate database limit'";
         }
         if (!obstacle.isEmpty() && !isCurrent) {
@@ -182,8 +182,8 @@ final class ConfigChanges {
             changeNotifications(callback);
             return;
         }
-        ServerOptions.DefaultLimit limit = client.settings().server().defaultLimit();
-        client.gateway()
+        ServerOptions.DefaultLimit limit = client.settings.server().defaultLimit();
+        client.gateway
                 .<Optional<String>>retrying(
                         (_, done) -> limit.change(maxBytes, policy, done), Optional::isPresent, problem -> {
                             String change = "CONFIG SET"
@@ -191,7 +191,7 @@ final class ConfigChanges {
                                             .orElse("")
                                     + policy.map(each -> " " + POLICY + " " + each.label())
                                             .orElse("");
-                            client.settings()
+                            client.settings
                                     .access()
                                     .audit(
                                             "changed",
@@ -215,12 +215,12 @@ final class ConfigChanges {
             callback.accept(reply);
         };
         eventFlags.ifPresentOrElse(
-                flags -> new NotificationConfig(client.gateway(), finish).set(flags), () -> finish.accept(Reply.OK));
+                flags -> new NotificationConfig(client.gateway, finish).set(flags), () -> finish.accept(Reply.OK));
     }
 
     private void changeProcess() {
-        client.settings().server().changed().putAll(ofProcess);
-        client.settings()
+        client.settings.server().changed().putAll(ofProcess);
+        client.settings
                 .server()
                 .snapshots()
                 .ifPresent(snapshots -> savePoints.ifPresent(snapshots::changeSavePoints));

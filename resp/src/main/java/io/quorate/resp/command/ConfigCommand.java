@@ -53,7 +53,7 @@ final class ConfigCommand {
             case "RESETSTAT" -> {
                 client.require(client.permissions().admin(), "CONFIG RESETSTAT");
                 yield Prepared.ofAction(() -> {
-                    client.registry().resetStats();
+                    client.registry.resetStats();
                     client.shared().keyspace().reset();
                 });
             }
@@ -65,7 +65,7 @@ final class ConfigCommand {
     private static Prepared rewrite(Arguments arguments, ClientState client) throws CommandException {
         Subcommands.requireArity(arguments, arguments.count() == 2);
         client.require(client.permissions().admin(), "CONFIG REWRITE");
-        ServerOptions server = client.settings().server();
+        ServerOptions server = client.settings.server();
         return new Prepared.Immediate(() -> new TreeMap<>(server.changed())
                 .entrySet().stream()
                         .filter(each -> !ConfigChanges.isWithoutEffect(each.getKey(), each.getValue())
@@ -81,57 +81,57 @@ final class ConfigCommand {
     /** All but {@code notify-keyspace-events}, which a partition must be asked for. */
     private static Map<String, String> values(ClientState client) {
         Map<String, String> values = new HashMap<>(CONSTANTS);
-        values.putAll(client.settings().server().changed());
-        values.putAll(client.shared().rewrites().parameters());
+        values.putAll(client.settings.server().changed());
+        values.putAll(client.shared().rewrites().parameters);
         addConnections(client, values);
         values.put("daemonize", Boolean.getBoolean("quorate.daemon") ? "yes" : "no");
         values.put("databases", Integer.toString(Database.COUNT));
-        SizeLimit limit = client.settings().config().get().limitOf(client.database());
+        SizeLimit limit = client.settings.config().get().limitOf(client.database());
         values.put(ConfigChanges.MAXMEMORY, Long.toString(limit.maxBytes()));
         values.put(ConfigChanges.POLICY, limit.policy().label());
-        values.put("proto-max-bulk-len", Integer.toString(client.settings().maxValueBytes()));
+        values.put("proto-max-bulk-len", Integer.toString(client.settings.maxValueBytes()));
         values.put("slowlog-log-slower-than", Long.toString(SlowLog.THRESHOLD_MICROS));
         values.put("slowlog-max-len", Integer.toString(SlowLog.MAX_ENTRIES));
         values.put("latency-monitor-threshold", Long.toString(SlowLog.THRESHOLD_MICROS / 1_000));
         values.put("latency-tracking-info-percentiles", "50 99 99.9");
-        String followers = Integer.toString(Math.max(0, client.gateway().map().writeQuorum() - 1));
-        String master = client.settings()
+        String followers = Integer.toString(Math.max(0, client.gateway.map().writeQuorum() - 1));
+        String master = client.settings
                 .discovery()
-                .replicaOf(client.settings().mode())
+                .replicaOf(client.settings.mode())
                 .map(node -> node.host() + " " + node.port())
                 .orElse("");
         values.put("min-replicas-to-write", followers);
         values.put("min-slaves-to-write", followers);
         values.put("replicaof", master);
         values.put("slaveof", master);
-        if (client.settings().mode() == ServerMode.CLUSTER) {
+        if (client.settings.mode() == ServerMode.CLUSTER) {
             values.putAll(Map.of("databases", "1", "cluster-enabled", "yes", "cluster-require-full-coverage", "no"));
         }
         return values;
     }
 
     private static void addConnections(ClientState client, Map<String, String> values) {
-        ServerOptions server = client.settings().server();
+        ServerOptions server = client.settings.server();
         Listeners listeners = server.listeners();
-        boolean isMain = client.settings().mode() == ServerMode.STANDALONE;
+        boolean isMain = client.settings.mode() == ServerMode.STANDALONE;
         values.putAll(server.described());
         server.snapshots().map(Snapshots::parameters).ifPresent(values::putAll);
         values.put(
                 "bind",
                 isMain && !listeners.bind().isEmpty()
                         ? String.join(" ", listeners.bind())
-                        : client.settings().host());
+                        : client.settings.host());
         values.put(
                 "port",
                 Integer.toString(
-                        isMain && !listeners.hasPort() ? 0 : client.settings().port()));
+                        isMain && !listeners.hasPort() ? 0 : client.settings.port()));
         values.put("tls-port", Integer.toString(listeners.tlsPort().orElse(0)));
         values.put("unixsocket", listeners.socket().map(Path::toString).orElse(""));
         values.put("unixsocketperm", Integer.toOctalString(listeners.socketMode()));
-        values.put("tcp-keepalive", Integer.toString(client.settings().keepAliveSeconds()));
+        values.put("tcp-keepalive", Integer.toString(client.settings.keepAliveSeconds()));
         values.put(ServerOptions.TIMEOUT, Integer.toString(server.idleTimeoutSeconds()));
         values.put(ServerOptions.MAX_CLIENTS, Integer.toString(server.maxClients()));
-        if (client.settings().access().rules().security() != Security.REQUIRED) {
+        if (client.settings.access().rules().security() != Security.REQUIRED) {
             // Otherwise there is only a hash.
             values.put("requirepass", "");
         }
@@ -157,11 +157,11 @@ final class ConfigCommand {
             }
         }
         if (values.remove(NotificationConfig.NAME) == null
-                || client.gateway().partitioning().isEmpty()
+                || client.gateway.partitioning().isEmpty()
                 || client.transaction().isPresent()) {
             return Prepared.ofReply(pairs(values));
         }
-        return new Prepared.Exclusive(callback -> new NotificationConfig(client.gateway(), callback).read(events -> {
+        return new Prepared.Exclusive(callback -> new NotificationConfig(client.gateway, callback).read(events -> {
             values.put(NotificationConfig.NAME, events.text());
             callback.accept(pairs(values));
         }));

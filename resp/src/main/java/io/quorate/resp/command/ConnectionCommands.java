@@ -53,23 +53,23 @@ final class ConnectionCommands {
             throw CommandException.limit(refusal.get());
         }
         if (refusal.isPresent()) {
-            client.selectFailed();
+            client.hasInvalidDatabase = true;
             throw new CommandException(refusal.get());
         }
         client.select((int) database);
         return isQueued
                 ? new Prepared.Keyed(
                         LeaderCommands.find(arguments).orElseThrow(),
-                        CopyCommands.withCodes(arguments, client.settings().numbering()),
+                        CopyCommands.withCodes(arguments, client.settings.numbering()),
                         Optional.empty())
                 : Prepared.ofReply(Reply.OK);
     }
 
     private static Optional<String> selectRefusal(long database, ClientState client) {
-        if (client.settings().mode() == ServerMode.CLUSTER) {
+        if (client.settings.mode() == ServerMode.CLUSTER) {
             return Optional.of("ERR SELECT is not allowed in cluster mode");
         }
-        if (client.transaction().isPresent() && client.gateway().service().level() < FeatureLevel.V0_7) {
+        if (client.transaction().isPresent() && client.gateway.service().level() < FeatureLevel.V0_7) {
             return Optional.of("ERR a transaction cannot change the database until every node runs release 0.7.0");
         }
         return Optional.of(Errors.NO_SUCH_DATABASE).filter(_ -> !Numbering.isValid(database));
@@ -121,15 +121,15 @@ final class ConnectionCommands {
     }
 
     private static Reply about(ClientState client) {
-        ServerMode mode = client.settings().mode();
+        ServerMode mode = client.settings.mode();
         return Reply.map(
                 "server version proto id mode role modules",
                 Reply.bulk("redis"),
                 Reply.bulk(KeylessCommands.REDIS_VERSION),
                 new Reply.Int(client.protocol),
-                new Reply.Int(client.id()),
+                new Reply.Int(client.id),
                 Reply.bulk(mode.label()),
-                Reply.bulk(client.settings().discovery().replicaOf(mode).isPresent() ? "replica" : "master"),
+                Reply.bulk(client.settings.discovery().replicaOf(mode).isPresent() ? "replica" : "master"),
                 ServerCommands.MODULES);
     }
 

@@ -48,12 +48,12 @@ final class FunctionCommands {
     }
 
     private static Prepared withLibraries(ClientState client, Use use) throws CommandException {
-        FunctionStore store = client.registry().functions;
-        Optional<Libraries> cached = store.cached(client.gateway());
+        FunctionStore store = client.registry.functions;
+        Optional<Libraries> cached = store.cached(client.gateway);
         return cached.isPresent()
                 ? use.of(cached.get())
                 : new Prepared.Deferred(callback -> store.read(
-                        client.gateway(),
+                        client.gateway,
                         libraries -> {
                             try {
                                 callback.accept(use.of(libraries));
@@ -68,7 +68,7 @@ final class FunctionCommands {
     }
 
     private static Prepared call(Arguments arguments, ClientState client) throws CommandException {
-        client.gateway().requirePartitioning();
+        client.gateway.requirePartitioning();
         return withLibraries(client, libraries -> {
             Libraries.Callable found =
                     libraries.find(arguments.at(1)).orElseThrow(() -> new CommandException("ERR Function not found"));
@@ -92,7 +92,7 @@ final class FunctionCommands {
     }
 
     private static Prepared function(Arguments arguments, ClientState client) throws CommandException {
-        client.gateway().requirePartitioning();
+        client.gateway.requirePartitioning();
         String subcommand = arguments.keyword(1);
         boolean hasArity = switch (subcommand) {
             case "LOAD" -> arguments.count() >= 3;
@@ -138,7 +138,7 @@ final class FunctionCommands {
 
     /** A cluster client sends each change to all masters, which share their libraries here. */
     private static boolean mayBeRepeated(ClientState client) {
-        return client.settings().mode() == ServerMode.CLUSTER;
+        return client.settings.mode() == ServerMode.CLUSTER;
     }
 
     private static Libraries add(ClientState client, Libraries libraries, List<Bytes> sources, boolean replaces)
@@ -146,13 +146,13 @@ final class FunctionCommands {
         boolean isRepeated = mayBeRepeated(client)
                 && libraries.programs().stream().map(Program::source).toList().containsAll(sources);
         return libraries.with(
-                sources, replaces || isRepeated, client.shared().scripts().engine());
+                sources, replaces || isRepeated, client.shared().scripts().engine);
     }
 
     private static Prepared change(ClientState client, FunctionStore.Edit edit, Reply success) {
-        FunctionStore store = client.registry().functions;
+        FunctionStore store = client.registry.functions;
         return new Prepared.Exclusive(callback -> store.change(
-                client.gateway(), edit, reply -> callback.accept(reply.equals(Reply.OK) ? success : reply)));
+                client.gateway, edit, reply -> callback.accept(reply.equals(Reply.OK) ? success : reply)));
     }
 
     private static Prepared load(Arguments arguments, ClientState client) throws CommandException {
@@ -161,7 +161,7 @@ final class FunctionCommands {
                 throw new CommandException("ERR Unknown option given: " + Errors.abbreviate(arguments.at(index)));
             }
         }
-        ScriptEngine engine = client.shared().scripts().engine();
+        ScriptEngine engine = client.shared().scripts().engine;
         Program program = Libraries.compile(arguments.argv().getLast(), engine);
         return change(
                 client,
@@ -188,13 +188,13 @@ final class FunctionCommands {
         if (client.transaction().isPresent()) {
             return withLibraries(client, libraries -> Prepared.ofReply(statistics(libraries, Optional.empty())));
         }
-        FunctionStore store = client.registry().functions;
+        FunctionStore store = client.registry.functions;
         return Prepared.deferredReply(callback -> client.shared()
                 .scripts()
                 .running(
                         ScriptCommands.owner(client),
                         running -> store.read(
-                                client.gateway(),
+                                client.gateway,
                                 libraries -> callback.accept(statistics(libraries, running)),
                                 callback)));
     }

@@ -99,7 +99,7 @@ final class InfoCommand {
         InfoCommand info = new InfoCommand(wanted);
         if (!info.isWanted("persistence")) {
             // Only that section tells the client that the cluster's settings are still unknown.
-            client.gateway().requirePartitioning();
+            client.gateway.requirePartitioning();
         }
         String question = wanted.contains("replication") ? "INFO" : "";
         return Prepared.deferredReply(callback -> client.replicaOf(
@@ -110,40 +110,40 @@ final class InfoCommand {
 
     private void askWorkers(ClientState client, Runnable next) {
         if (isWanted("replication")) {
-            client.settings().discovery().offsets().refresh(next);
+            client.settings.discovery().offsets.refresh(next);
         } else {
             next.run();
         }
     }
 
     private void collect(ClientState client, Optional<Node> replicaOf, Consumer<Reply> callback) {
-        GatewayClient gateway = client.gateway();
+        GatewayClient gateway = client.gateway;
         WorkerStatus status = gateway.service().status();
         process(client, status);
         clients(client);
         resources(client, status);
         statistics(client);
-        replication(client.settings(), gateway.map(), replicaOf);
-        cluster(client.settings(), gateway.map(), status);
+        replication(client.settings, gateway.map(), replicaOf);
+        cluster(client.settings, gateway.map(), status);
         if (isLoading(client)) {
             callback.accept(reply());
             return;
         }
         countKeys(
-                client, counts -> callback.accept(keyspace(client.settings(), counts)), () -> callback.accept(reply()));
+                client, counts -> callback.accept(keyspace(client.settings, counts)), () -> callback.accept(reply()));
     }
 
     private static boolean isLoading(ClientState client) {
-        return client.gateway().partitioning().isEmpty()
-                || client.settings().access().gate().isLoading();
+        return client.gateway.partitioning().isEmpty()
+                || client.settings.access().gate().isLoading();
     }
 
     /** Operators divide used_memory by maxmemory, so both describe the selected database if it has a limit. */
     private void measureDatabase(ClientState client, Runnable next) {
         if (isWanted("memory")
                 && !isLoading(client)
-                && client.settings().config().get().limitOf(client.database()).maxBytes() > 0) {
-            KeyCount.bytes(client.gateway(), client.database(), bytes -> {
+                && client.settings.config().get().limitOf(client.database()).maxBytes() > 0) {
+            KeyCount.bytes(client.gateway, client.database(), bytes -> {
                 usedBytes = _ -> bytes;
                 next.run();
             });
@@ -154,9 +154,9 @@ final class InfoCommand {
 
     /** Only an explicit INFO keyspace waits without a limit. The shared counts are for users who may read all keys. */
     private void countKeys(ClientState client, Consumer<Optional<List<KeyCount.Count>>> onCounted, Runnable otherwise) {
-        ClientRegistry registry = client.registry();
-        GatewayClient gateway = client.gateway();
-        KeyCount.Turn turn = (scan, callback) -> registry.listings.run(client.id(), scan, callback);
+        ClientRegistry registry = client.registry;
+        GatewayClient gateway = client.gateway;
+        KeyCount.Turn turn = (scan, callback) -> registry.listings.run(client.id, scan, callback);
         Permissions permissions = client.permissions();
         if (!permissions.canRead(KeyPrefix.ALL)) {
             List<Database> readable = Database.ALL.stream()
@@ -164,7 +164,7 @@ final class InfoCommand {
                     .toList();
             if (!wanted.contains(KEYSPACE)
                     || readable.isEmpty()
-                    || client.settings().mode() == ServerMode.CLUSTER) {
+                    || client.settings.mode() == ServerMode.CLUSTER) {
                 otherwise.run();
             } else {
                 KeyCount.countEach(gateway, readable, turn, onCounted);
@@ -172,7 +172,7 @@ final class InfoCommand {
         } else if (wanted.contains(KEYSPACE)) {
             KeyCount.countEach(gateway, Database.ALL, turn, onCounted);
         } else if (isWanted(KEYSPACE)) {
-            registry.keyCount(client.settings().mode()).recent(gateway, onCounted);
+            registry.keyCount(client.settings.mode()).recent(gateway, onCounted);
         } else {
             otherwise.run();
         }
@@ -195,7 +195,7 @@ final class InfoCommand {
     }
 
     private void process(ClientState client, WorkerStatus status) {
-        ClientRegistry registry = client.registry();
+        ClientRegistry registry = client.registry;
         long uptimeMillis = ManagementFactory.getRuntimeMXBean().getUptime();
         section("Server", () -> """
             redis_version:%s
@@ -222,18 +222,18 @@ final class InfoCommand {
             io_threads_active:0
             """.formatted(
                         KeylessCommands.REDIS_VERSION,
-                        client.settings().mode().label(),
+                        client.settings.mode().label(),
                         status.software().version(),
                         status.worker(),
-                        client.gateway().map().partitions(),
-                        client.gateway().map().partitioner(),
-                        client.settings().numbering().sharded(),
-                        client.settings().config().get().profile() ? 1 : 0,
+                        client.gateway.map().partitions(),
+                        client.gateway.map().partitioner(),
+                        client.settings.numbering().sharded(),
+                        client.settings.config().get().profile() ? 1 : 0,
                         System.getProperty("os.name"),
                         System.getProperty("sun.arch.data.model"),
                         ProcessHandle.current().pid(),
                         registry.runId,
-                        client.settings().port(),
+                        client.settings.port(),
                         ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
                         TimeUnit.MILLISECONDS.toSeconds(uptimeMillis),
                         TimeUnit.MILLISECONDS.toDays(uptimeMillis),
@@ -242,7 +242,7 @@ final class InfoCommand {
     }
 
     private void clients(ClientState client) {
-        ClientRegistry registry = client.registry();
+        ClientRegistry registry = client.registry;
         section("Clients", () -> """
             connected_clients:%d
             maxclients:%d
@@ -254,29 +254,29 @@ final class InfoCommand {
             cluster_connections:0
             """.formatted(
                         registry.all().size(),
-                        client.settings().server().maxClients(),
+                        client.settings.server().maxClients(),
                         registry.blocked(),
                         registry.all().stream()
-                                .filter(each -> each.subscriber().isSubscribed())
+                                .filter(each -> each.subscriber.isSubscribed())
                                 .count(),
                         registry.all().stream()
-                                .filter(each -> !each.watched().partitions().isEmpty())
+                                .filter(each -> !each.watched().partitions.isEmpty())
                                 .count(),
                         client.shared().tracking().clients(),
                         registry.all().stream()
-                                .mapToLong(each -> each.watched().revisions().size())
+                                .mapToLong(each -> each.watched().revisions.size())
                                 .sum()));
     }
 
     private void resources(ClientState client, WorkerStatus status) {
-        SizeLimit limit = client.settings().config().get().limitOf(client.database());
+        SizeLimit limit = client.settings.config().get().limitOf(client.database());
         section(
                 "Memory",
-                () -> client.registry().usage.memory(usedBytes)
+                () -> client.registry.usage.memory(usedBytes)
                         + ProcessUsage.size("maxmemory", limit.maxBytes()) + "maxmemory_policy:"
                         + limit.policy().label() + "\nmem_clients_normal:"
-                        + client.settings().memory().usage().bytes() + "\n"
-                        + scripts(client.shared().scripts().engine()) + ABSENT_MEMORY);
+                        + client.settings.memory().usage().bytes() + "\n"
+                        + scripts(client.shared().scripts().engine) + ABSENT_MEMORY);
         section(
                 "Persistence",
                 () -> """
@@ -294,7 +294,7 @@ final class InfoCommand {
                                         status.checks().getOrDefault(DISK_CHECK, true) ? "ok" : "err")
                         + SnapshotCommands.info(client)
                         + ABSENT_PERSISTENCE);
-        section("CPU", () -> client.registry().usage.cpu());
+        section("CPU", () -> client.registry.usage.cpu());
     }
 
     /** Programs take used_memory_lua for the sign that scripts work. */
@@ -308,9 +308,9 @@ final class InfoCommand {
     }
 
     private void statistics(ClientState client) {
-        CommandStats stats = client.registry().stats();
+        CommandStats stats = client.registry.stats();
         SharedState shared = client.shared();
-        SubscriptionCounts counts = shared.subscriptions().counts();
+        SubscriptionCounts counts = shared.subscriptions().counts;
         section(
                 "Stats",
                 () -> stats.info()

@@ -50,7 +50,7 @@ public final class MigrationCommands {
                         1,
                         "",
                         (_, client) -> new Prepared.Immediate(
-                                () -> new Reply.Int(client.gateway().service().level()))),
+                                () -> new Reply.Int(client.gateway.service().level()))),
                 CommandFamily.SERVER.keyless("QUORATE.REPORT", 5, "", MigrationCommands::report));
     }
 
@@ -93,7 +93,7 @@ public final class MigrationCommands {
         if (!Numbering.isValid(number) || !client.database().isSharded()) {
             throw Errors.syntax();
         }
-        Database database = client.settings().numbering().database((int) number);
+        Database database = client.settings.numbering().database((int) number);
         require(arguments, client, database, writes);
         return database.stored(Bytes.utf8(Long.toString(arguments.integer(at + 1))));
     }
@@ -119,14 +119,14 @@ public final class MigrationCommands {
                 || !MigrationState.PHASES.contains(report.phase())) {
             throw Errors.syntax();
         }
-        return Prepared.ofAction(() -> client.shared().migrations().report(client.id(), report));
+        return Prepared.ofAction(() -> client.shared().migrations().report(client.id, report));
     }
 
     /** Each command needs the permission for a whole database. */
     private static void require(Arguments arguments, ClientState client, Database database, boolean writes)
             throws CommandException {
         Bytes prefix = database.prefix();
-        client.gateway().requirePartitioning();
+        client.gateway.requirePartitioning();
         if (!(writes
                 ? client.permissions().canWrite(prefix)
                 : client.permissions().canRead(prefix))) {

@@ -74,7 +74,7 @@ public final class PubSubCommands {
      * @return the reply, if the command has a different one for such a subscriber
      */
     public static Optional<Reply> whileSubscribed(Arguments arguments, ClientState client) throws CommandException {
-        if (!client.subscriber().isSubscribed() || client.protocol != ReplyWriter.RESP2) {
+        if (!client.subscriber.isSubscribed() || client.protocol != ReplyWriter.RESP2) {
             return Optional.empty();
         }
         String name = arguments.keyword(0);
@@ -93,14 +93,14 @@ public final class PubSubCommands {
 
     private static CommandSpec<Preparation> subscribe(String name, Kind kind, String summary) {
         return row(name, -2, summary, (arguments, client) -> {
-            if (client.settings().mode() == ServerMode.SENTINEL) {
+            if (client.settings.mode() == ServerMode.SENTINEL) {
                 return new Prepared.Exclusive(callback -> callback.accept(
-                        SentinelEvents.subscribe(client.subscriber(), topics(kind, arguments.from(1)))));
+                        SentinelEvents.subscribe(client.subscriber, topics(kind, arguments.from(1)))));
             }
             List<Topic> topics = allowed(topics(kind, arguments.from(1)), name, client);
             return new Prepared.Exclusive(callback -> client.shared()
                     .subscriptions()
-                    .subscribe(client.subscriber(), topics, client.gateway().map(), callback));
+                    .subscribe(client.subscriber, topics, client.gateway.map(), callback));
         });
     }
 
@@ -111,10 +111,10 @@ public final class PubSubCommands {
                 summary,
                 (arguments, client) -> new Prepared.Exclusive(callback -> {
                     List<Topic> topics = topics(kind, arguments.from(1));
-                    if (client.settings().mode() == ServerMode.SENTINEL) {
-                        callback.accept(SentinelEvents.unsubscribe(client.subscriber(), kind, topics));
+                    if (client.settings.mode() == ServerMode.SENTINEL) {
+                        callback.accept(SentinelEvents.unsubscribe(client.subscriber, kind, topics));
                     } else {
-                        client.shared().subscriptions().unsubscribe(client.subscriber(), kind, topics, callback);
+                        client.shared().subscriptions().unsubscribe(client.subscriber, kind, topics, callback);
                     }
                 }));
     }
@@ -144,8 +144,8 @@ public final class PubSubCommands {
     }
 
     private static Prepared pubSub(Arguments arguments, ClientState client) throws CommandException {
-        SubscriptionCounts counts = client.shared().subscriptions().counts();
-        PortView view = client.subscriber().view;
+        SubscriptionCounts counts = client.shared().subscriptions().counts;
+        PortView view = client.subscriber.view;
         String subcommand = arguments.keyword(1);
         Kind kind = subcommand.startsWith("SHARD") ? Kind.SHARD_CHANNEL : Kind.CHANNEL;
         Subcommands.requireArity(
@@ -172,9 +172,9 @@ public final class PubSubCommands {
         Topic filter = new Topic(kind, arguments.count() == 3 ? arguments.at(2) : ANY);
         return Prepared.deferredReply(callback -> client.shared()
                 .subscriptions()
-                .counts()
+                .counts
                 .topics(
-                        client.subscriber().view,
+                        client.subscriber.view,
                         filter,
                         names -> new Reply.Array(names.stream()
                                 .filter(client.permissions()::canSubscribe)

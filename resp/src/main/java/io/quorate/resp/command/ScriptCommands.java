@@ -64,7 +64,7 @@ final class ScriptCommands {
     }
 
     private static ScriptEngine.Program compile(Bytes source, ClientState client) throws CommandException {
-        ScriptEngine.Program program = client.shared().scripts().engine().load(source);
+        ScriptEngine.Program program = client.shared().scripts().engine.load(source);
         if (program.library().isPresent()) {
             throw new CommandException("ERR Unknown lua shebang option: name="
                     + program.library().get().name());
@@ -91,7 +91,7 @@ final class ScriptCommands {
             ScriptCalls.keyCount(arguments);
             Bytes sha1 = sha1(arguments.at(1));
             Optional<ScriptEngine.Program> cached =
-                    client.shared().scripts().engine().find(sha1);
+                    client.shared().scripts().engine.find(sha1);
             if (cached.isPresent() && cached.get().library().isEmpty()) {
                 return call(spec, arguments, cached.get(), client);
             }
@@ -109,9 +109,9 @@ final class ScriptCommands {
         List<Bytes> args = new ArrayList<>(arguments.argv());
         args.set(0, Bytes.utf8(spec.name()));
         args.set(1, program.sha1());
-        Optional<Numbering> numbering = client.settings().mode().isStandalone()
-                        && client.gateway().service().level() >= FeatureLevel.V0_7
-                ? Optional.of(client.settings().numbering())
+        Optional<Numbering> numbering = client.settings.mode().isStandalone()
+                        && client.gateway.service().level() >= FeatureLevel.V0_7
+                ? Optional.of(client.settings.numbering())
                 : Optional.empty();
         return new Prepared.Keyed(
                 spec,
@@ -142,7 +142,7 @@ final class ScriptCommands {
         return switch (subcommand) {
             case "LOAD" -> {
                 ScriptEngine.Program program = compile(arguments.at(2), client);
-                scripts.engine().keep(program);
+                scripts.engine.keep(program);
                 yield Prepared.deferredReply(
                         callback -> scripts.share(program, () -> callback.accept(new Reply.Bulk(program.sha1()))));
             }

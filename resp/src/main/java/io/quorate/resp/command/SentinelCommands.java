@@ -42,8 +42,8 @@ final class SentinelCommands {
     private final long epoch;
 
     private SentinelCommands(ClientState client) {
-        this.discovery = client.settings().discovery();
-        this.epoch = client.gateway().map().version();
+        this.discovery = client.settings.discovery();
+        this.epoch = client.gateway.map().version();
     }
 
     /** @param others the commands of the other ports */
@@ -59,7 +59,7 @@ final class SentinelCommands {
                         -1,
                         "Returns the masters.",
                         client -> new SentinelCommands(client)
-                                .info(client.settings().port())),
+                                .info(client.settings.port())),
                 ServerCommands.answer(
                         "ROLE", 1, "Returns the master names.", client -> new SentinelCommands(client).role()));
         return Stream.concat(
@@ -85,7 +85,7 @@ final class SentinelCommands {
         }
         Node master = resolve(arguments);
         return Prepared.deferredReply(callback -> discovery
-                .offsets()
+                .offsets
                 .refresh(
                         () -> callback.accept(Reply.array(discovery.replicas(), replica -> replica(replica, master)))));
     }
@@ -167,7 +167,7 @@ final class SentinelCommands {
                                 discovery.isDown(replica) ? "err" : "ok",
                                 master.host(),
                                 master.port(),
-                                discovery.offsets().entriesOf(replica)));
+                                discovery.offsets.entriesOf(replica)));
     }
 
     /** @param more further names and values, each after a space */

@@ -65,7 +65,7 @@ final class ServerCommands {
                         -1,
                         "Returns the version.",
                         client -> new Reply.Verbatim("Quorate ver. "
-                                + client.gateway().service().status().software().version() + "\n")),
+                                + client.gateway.service().status().software().version() + "\n")),
                 SERVER.keyless("SWAPDB", 3, "Is refused.", (_, _) -> {
                     throw CommandException.limit(
                             "ERR SWAPDB is not supported: databases are in different partitions, so it would"
@@ -78,13 +78,13 @@ final class ServerCommands {
     }
 
     private static Prepared role(Arguments arguments, ClientState client) {
-        Discovery discovery = client.settings().discovery();
+        Discovery discovery = client.settings.discovery();
         return Prepared.deferredReply(callback -> client.replicaOf(
                 "ROLE",
                 master -> discovery
-                        .offsets()
+                        .offsets
                         .refresh(() -> callback.accept(
-                                new Replication(discovery, client.settings().mode(), master).role()))));
+                                new Replication(discovery, client.settings.mode(), master).role()))));
     }
 
     /** Returns empty for a subcommand of MEMORY that is not a report. */
@@ -94,12 +94,12 @@ final class ServerCommands {
             return Optional.empty();
         }
         Subcommands.requireArity(arguments, arguments.count() == 2);
-        ClientMemory memory = client.settings().memory();
+        ClientMemory memory = client.settings.memory();
         return Optional.of(
                 switch (subcommand) {
                     case "STATS" ->
                         new Prepared.Immediate(() ->
-                                client.registry().usage.stats(memory.usage().bytes()));
+                                client.registry.usage.stats(memory.usage().bytes()));
                     case "DOCTOR" ->
                         Prepared.ofReply(new Reply.Verbatim(
                                 "Keys are stored on disk, and memory holds only caches and requests. See INFO"
@@ -124,9 +124,9 @@ final class ServerCommands {
     private static Prepared monitor(Arguments arguments, ClientState client) throws CommandException {
         client.require(client.permissions().monitor(), "MONITOR");
         client.requireKeys(Monitors.isAllowed(client.permissions()), "MONITOR");
-        client.gateway().requirePartitioning();
-        return new Prepared.Exclusive(callback -> client.shared().monitors().add(client.subscriber(), () -> {
-            client.subscriber().push(Reply.OK);
+        client.gateway.requirePartitioning();
+        return new Prepared.Exclusive(callback -> client.shared().monitors().add(client.subscriber, () -> {
+            client.subscriber.push(Reply.OK);
             callback.accept(Subscriptions.CONFIRMED);
         }));
     }
@@ -143,14 +143,14 @@ final class ServerCommands {
             throw Errors.syntax();
         }
         client.refuseInTransaction();
-        Runnable stop = client.settings()
+        Runnable stop = client.settings
                 .server()
                 .shutdown()
                 .orElseThrow(() -> new CommandException(
                         "ERR SHUTDOWN stops only a node of 'quorate serve'. Send SIGTERM to this process instead"));
         return new Prepared.Deferred(callback -> SnapshotCommands.beforeShutdown(client, options, callback, () -> {
-            client.settings().access().audit("changed", client.caller(), "SHUTDOWN", "applied");
-            LOG.info("The Redis client at {} has sent SHUTDOWN", client.remote());
+            client.settings.access().audit("changed", client.caller(), "SHUTDOWN", "applied");
+            LOG.info("The Redis client at {} has sent SHUTDOWN", client.remote);
             stop.run();
         }));
     }

@@ -33,7 +33,7 @@ final class SlowLogCommands {
                         "SLOWLOG",
                         -2,
                         "Returns or clears this worker's slow commands.",
-                        (arguments, client) -> slowLog(client.registry().slowLog, arguments, client)),
+                        (arguments, client) -> slowLog(client.registry.slowLog, arguments, client)),
                 SERVER.keyless("COMMANDLOG", -2, "Is Valkey's name for SLOWLOG.", SlowLogCommands::commandLog),
                 SERVER.keyless(
                         "LATENCY", -2, "Reports the latency of this worker's commands.", SlowLogCommands::latency));
@@ -47,7 +47,7 @@ final class SlowLogCommands {
             throw new CommandException("ERR type should be one of the following: slow, large-request, large-reply");
         }
         return slowLog(
-                type.equals("SLOW") ? client.registry().slowLog : new SlowLog(),
+                type.equals("SLOW") ? client.registry.slowLog : new SlowLog(),
                 new Arguments(arguments.argv().subList(0, arguments.count() - 1)),
                 client);
     }
@@ -56,10 +56,10 @@ final class SlowLogCommands {
     private static Prepared latency(Arguments arguments, ClientState client) throws CommandException {
         client.require(client.permissions().monitor(), "LATENCY");
         Set<String> names = arguments.from(2).stream().map(Arguments::keyword).collect(Collectors.toSet());
-        SlowLog log = names.isEmpty() || names.contains("COMMAND") ? client.registry().slowLog : new SlowLog();
+        SlowLog log = names.isEmpty() || names.contains("COMMAND") ? client.registry.slowLog : new SlowLog();
         return Prepared.ofReply(
                 switch (arguments.keyword(1)) {
-                    case "HISTOGRAM" -> client.registry().stats().histograms(names);
+                    case "HISTOGRAM" -> client.registry.stats().histograms(names);
                     case "HISTORY" ->
                         Reply.array(
                                 log.spikes.entrySet(),

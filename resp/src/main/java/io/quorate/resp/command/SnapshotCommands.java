@@ -59,7 +59,7 @@ final class SnapshotCommands {
     }
 
     private static Snapshots snapshots(ClientState client) throws CommandException {
-        return client.settings()
+        return client.settings
                 .server()
                 .snapshots()
                 .orElseThrow(() -> new CommandException("ERR only a node of 'quorate serve' or 'quorate redis-server'"
@@ -67,7 +67,7 @@ final class SnapshotCommands {
     }
 
     private static Snapshots.Status status(ClientState client) {
-        return client.settings().server().link().status();
+        return client.settings.server().link().status();
     }
 
     /** The fields of INFO persistence that describe the RDB file. */
@@ -117,7 +117,7 @@ final class SnapshotCommands {
 
     /** As in Redis, SHUTDOWN SAVE fails if the save does, unless it has FORCE. */
     static void beforeShutdown(ClientState client, List<String> options, Consumer<Prepared> refuse, Runnable stop) {
-        Optional<Snapshots> snapshots = client.settings().server().snapshots();
+        Optional<Snapshots> snapshots = client.settings.server().snapshots();
         if (snapshots.isEmpty() || !options.contains("SAVE")) {
             snapshots.filter(_ -> options.contains("NOSAVE")).ifPresent(each -> each.atShutdown(AtShutdown.NOSAVE));
             stop.run();
@@ -135,7 +135,7 @@ final class SnapshotCommands {
 
     private static void onLoop(
             ClientState client, CompletableFuture<Optional<String>> result, Consumer<Optional<String>> next) {
-        var _ = result.thenAcceptAsync(next, client.registry().loop());
+        var _ = result.thenAcceptAsync(next, client.registry.loop);
     }
 
     private static Prepared bgsave(Arguments arguments, ClientState client) throws CommandException {
@@ -194,16 +194,16 @@ final class SnapshotCommands {
         if (client.isReplica) {
             throw new CommandException(NO_REPLICAS);
         }
-        if (client.settings().mode() == ServerMode.CLUSTER) {
+        if (client.settings.mode() == ServerMode.CLUSTER) {
             throw new CommandException("ERR a snapshot has the keys of all slots. Send SYNC to the Redis port instead");
         }
         Snapshots snapshots = snapshots(client);
         return new Prepared.Exclusive(callback -> {
-            client.settings().access().audit("asked", client.caller(), "SYNC", "served");
+            client.settings.access().audit("asked", client.caller(), "SYNC", "served");
             onLoop(client, snapshots.send(client.syncsFunctionsOnly, bytes -> write(client, bytes)), failure -> {
                 callback.accept(failure.map(SnapshotCommands::failed).orElse(Subscriptions.CONFIRMED));
                 if (failure.isEmpty()) {
-                    client.subscriber().output.abort();
+                    client.subscriber.output.abort();
                 }
             });
         });
@@ -211,7 +211,7 @@ final class SnapshotCommands {
 
     private static void write(ClientState client, Bytes bytes) throws IOException {
         try {
-            client.subscriber().output.writeRaw(bytes).get(STALLED_SECONDS, TimeUnit.SECONDS);
+            client.subscriber.output.writeRaw(bytes).get(STALLED_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | InterruptedException failure) {
             throw new IOException("the client has stopped reading", failure);
         }

@@ -44,7 +44,7 @@ final class TrackingCommands {
         @Override
         public void invalidate(Reply keys) {
             long id = Objects.requireNonNull(client.tracker()).redirect;
-            if (id != 0 && client.registry().exists(id)) {
+            if (id != 0 && client.registry.exists(id)) {
                 redirect(id, keys);
             } else if (client.protocol == ReplyWriter.RESP3) {
                 push(
@@ -60,9 +60,9 @@ final class TrackingCommands {
                 return;
             }
             boolean isLast = queued.incrementAndGet() == MAX_QUEUED;
-            client.registry().visit(id, found -> {
+            client.registry.visit(id, found -> {
                 found.ifPresent(
-                        isLast ? receiver -> receiver.subscriber().output.abort() : receiver -> write(receiver, keys));
+                        isLast ? receiver -> receiver.subscriber.output.abort() : receiver -> write(receiver, keys));
                 queued.decrementAndGet();
             });
         }
@@ -70,13 +70,13 @@ final class TrackingCommands {
         private static void write(ClientState receiver, Reply keys) {
             if (receiver.protocol == ReplyWriter.RESP3) {
                 push(receiver, Reply.bulk("invalidate"), keys);
-            } else if (receiver.subscriber().isSubscribed()) {
+            } else if (receiver.subscriber.isSubscribed()) {
                 push(receiver, Reply.bulk("message"), Reply.bulk("__redis__:invalidate"), keys);
             }
         }
 
         private static void push(ClientState receiver, Reply... items) {
-            receiver.subscriber().push(new Reply.Push(List.of(items)));
+            receiver.subscriber.push(new Reply.Push(List.of(items)));
         }
 
         @Override
@@ -97,7 +97,7 @@ final class TrackingCommands {
         if (!arguments.keyword(2).equals("ON")) {
             throw Errors.syntax();
         }
-        client.gateway().requirePartitioning();
+        client.gateway.requirePartitioning();
         Tracker current = client.tracker();
         Mode mode = mode(options, current);
         Set<Bytes> prefixes = mode == Mode.BCAST ? prefixes(options.prefixes(), current) : Set.of();
@@ -110,9 +110,9 @@ final class TrackingCommands {
         if (current != null && options.redirect() == 0) {
             return Prepared.ofReply(configure.apply(current));
         }
-        Partitioning partitioning = client.gateway().requirePartitioning();
-        long receiver = options.redirect() == 0 ? client.id() : options.redirect();
-        return Prepared.deferredReply(callback -> client.registry().ask(receiver, ClientState::user, user -> {
+        Partitioning partitioning = client.gateway.requirePartitioning();
+        long receiver = options.redirect() == 0 ? client.id : options.redirect();
+        return Prepared.deferredReply(callback -> client.registry.ask(receiver, ClientState::user, user -> {
             if (!user.equals(Optional.of(client.user()))) {
                 callback.accept(Errors.failure(NO_RECEIVER));
             } else if (current != null) {
@@ -126,7 +126,7 @@ final class TrackingCommands {
     private static void start(Mode mode, ClientState client, Partitioning partitioning, Consumer<Tracker> callback) {
         client.shared().tracking().start(mode, new Delivery(client, new AtomicInteger()), partitioning, tracker -> {
             client.tracker(tracker);
-            if (!client.gateway().disconnect().isOpen()) {
+            if (!client.gateway.disconnect.isOpen()) {
                 client.tracker(null);
             }
             callback.accept(tracker);
@@ -143,7 +143,7 @@ final class TrackingCommands {
                 prefixes.add(arguments.at(++index).compact());
             } else if (option.equals("REDIRECT") && index + 1 < arguments.count()) {
                 redirect = arguments.integer(++index);
-                if (!client.registry().exists(redirect)) {
+                if (!client.registry.exists(redirect)) {
                     throw new CommandException(NO_RECEIVER);
                 }
             } else if (List.of("BCAST", "OPTIN", "OPTOUT", "NOLOOP").contains(option)) {
@@ -237,7 +237,7 @@ final class TrackingCommands {
                         tracker.mode == Mode.DEFAULT ? "" : tracker.mode.name().toLowerCase(Locale.ROOT),
                         !tracker.isReversed ? "" : tracker.mode == Mode.OPTIN ? "caching-yes" : "caching-no",
                         tracker.hasNoLoop ? "noloop" : "",
-                        tracker.redirect != 0 && !client.registry().exists(tracker.redirect) ? "broken_redirect" : "");
+                        tracker.redirect != 0 && !client.registry.exists(tracker.redirect) ? "broken_redirect" : "");
         return Reply.map(
                 "flags redirect prefixes",
                 new Reply.SetReply(

@@ -67,7 +67,7 @@ final class TransactionCommands {
         }
         // As in Redis, it does not wait inside a transaction.
         long wanted = client.transaction().isPresent() ? 0 : replicas;
-        client.gateway().requirePartitioning();
+        client.gateway.requirePartitioning();
         return Prepared.deferredReply(callback ->
                 new AckWait(client, wanted, timeoutMillis, acks -> callback.accept(reply.apply(acks))).start());
     }

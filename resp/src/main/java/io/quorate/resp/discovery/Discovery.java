@@ -60,14 +60,14 @@ public final class Discovery {
         STALE
     }
 
-    private final DiscoverySettings settings;
+    public final DiscoverySettings settings;
     private final Supplier<ClusterMap> maps;
     private final PeerQueries peers;
     private final ProcessId self;
     private final Function<ProcessId, Fitness> fitness;
     private final Reachability reachability;
     private final ReplicaPorts replicaPorts;
-    private final Offsets offsets;
+    public final Offsets offsets;
     private final Map<ServerMode, Topology> topologies = new EnumMap<>(ServerMode.class);
     private final Deque<Topology> recentSlots = new ArrayDeque<>();
     private final Map<String, Node> announcedMasters = new HashMap<>();
@@ -89,7 +89,7 @@ public final class Discovery {
         this.settings = settings;
         this.maps = maps;
         this.peers = peers;
-        this.self = LoopId.processOf(peers.self());
+        this.self = LoopId.processOf(peers.self);
         this.reachability = new Reachability(peers);
         this.replicaPorts = new ReplicaPorts(peers);
         this.offsets = new Offsets(peers, reachability);
@@ -98,14 +98,6 @@ public final class Discovery {
     /** Announces the replica port that the worker's first loop has bound, or 0 if it has none. */
     public void replicaPort(int port) {
         replicaPorts.bound(port);
-    }
-
-    public DiscoverySettings settings() {
-        return settings;
-    }
-
-    public Offsets offsets() {
-        return offsets;
     }
 
     /** Whether the worker has a replica that is still being copied, and none that is complete. */

@@ -66,7 +66,7 @@ public final class Offsets {
 
     private void update(Map<String, Reply> replies) {
         reports.keySet().removeIf(worker -> !peers.isRegistered(worker));
-        reports.put(peers.self(), new Report(own.get(), peers.nanos()));
+        reports.put(peers.self, new Report(own.get(), peers.nanos()));
         replies.forEach((worker, reply) -> {
             if (reply instanceof Reply.Array(List<Reply> items)) {
                 Map<Integer, Long> ends = new HashMap<>();
@@ -89,7 +89,7 @@ public final class Offsets {
     }
 
     public long ofSelf() {
-        return of(LoopId.processOf(peers.self())).map(Offset::entries).orElse(0L);
+        return of(LoopId.processOf(peers.self)).map(Offset::entries).orElse(0L);
     }
 
     /** Returns 0 for a worker that has not reported, as Redis does. */

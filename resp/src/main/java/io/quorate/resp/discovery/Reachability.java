@@ -35,7 +35,7 @@ final class Reachability {
         silentTicks.keySet().removeIf(process -> !map.workers().containsKey(process.id()));
         for (String worker : map.workers().keySet()) {
             LoopId loop = LoopId.of(worker);
-            if (!loop.isFirst() || LoopId.shareProcess(worker, peers.self())) {
+            if (!loop.isFirst() || LoopId.shareProcess(worker, peers.self)) {
                 continue;
             }
             if (heard.contains(worker)) {

@@ -30,7 +30,7 @@ final class ReplicaPorts {
 
     ReplicaPorts(PeerQueries peers) {
         this.peers = peers;
-        this.self = LoopId.processOf(peers.self());
+        this.self = LoopId.processOf(peers.self);
         peers.onMissed(worker -> current.remove(LoopId.processOf(worker)));
     }
 

@@ -13,7 +13,7 @@ public record Replication(Discovery discovery, ServerMode mode, Optional<Node> m
 
     /** Returns lines of INFO. A replica that has not reported has neither an offset nor a lag. */
     public String info() {
-        Offsets offsets = discovery.offsets();
+        Offsets offsets = discovery.offsets;
         StringBuilder lines = new StringBuilder(master.map(this::asReplica).orElse("role:master\n"));
         List<Node> replicas = master.isPresent() ? List.of() : discovery.connectedReplicas(mode);
         lines.append("connected_slaves:").append(replicas.size()).append('\n');
@@ -34,8 +34,8 @@ public record Replication(Discovery discovery, ServerMode mode, Optional<Node> m
 
     private long offset() {
         return master.isPresent()
-                ? discovery.offsets().ofSelf()
-                : discovery.offsets().ofCluster();
+                ? discovery.offsets.ofSelf()
+                : discovery.offsets.ofCluster();
     }
 
     private String asReplica(Node of) {
@@ -78,7 +78,7 @@ public record Replication(Discovery discovery, ServerMode mode, Optional<Node> m
                 node -> Reply.array(
                         Reply.bulk(node.host()),
                         Reply.bulk(Integer.toString(node.port())),
-                        Reply.bulk(Long.toString(discovery.offsets().entriesOf(node)))));
+                        Reply.bulk(Long.toString(discovery.offsets.entriesOf(node)))));
         return Reply.array(Reply.bulk("master"), new Reply.Int(offset()), replicas);
     }
 }

@@ -54,11 +54,11 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
     /** @param idleNanos how long the connection has had no call */
     void start(CallOrder order, long nowNanos, long idleNanos) {
         startNanos = nowNanos;
-        timeoutMillis = gateway.settings().commandTimeoutMillis();
+        timeoutMillis = gateway.settings.commandTimeoutMillis();
         started = 0;
         writes = false;
         wasSent = false;
-        after = gateway.writes().lastPublished();
+        after = gateway.writes.lastPublished();
         long bytes = 0;
         long commandBytes = 0;
         boolean watches = false;
@@ -130,7 +130,7 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
 
     @Override
     protected void addCommandsTo(List<AtomicCommand> batch) {
-        isWithdrawn = wasSent && gateway.disconnect().isAbandoned();
+        isWithdrawn = wasSent && gateway.disconnect.isAbandoned();
         wasSent = true;
         int left = started;
         for (Call call = first(); call != null && left-- > 0; call = call.next) {
@@ -166,7 +166,7 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
 
     /** A call across partitions is also asked about when another client leaves, which is no refusal. */
     private boolean withdraw() {
-        Disconnect disconnect = gateway.disconnect();
+        Disconnect disconnect = gateway.disconnect;
         isWithdrawn = first().mode.spansPartitions() ? disconnect.isAbandoned() : disconnect.refused();
         return isWithdrawn;
     }
@@ -176,17 +176,17 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
         RedisOutcome outcome =
                 isWithdrawn && ofBatch instanceof RedisOutcome.Done ? new RedisOutcome.Unknown() : ofBatch;
         if (!(outcome instanceof RedisOutcome.Done)) {
-            gateway.disconnect().refused();
+            gateway.disconnect.refused();
         }
         try {
             if (!GatewayClient.isOverloaded(outcome)
-                    || !gateway.retryLater(startNanos, gateway.settings().commandTimeoutMillis(), this::retry)) {
+                    || !gateway.retryLater(startNanos, gateway.settings.commandTimeoutMillis(), this::retry)) {
                 if (outcome instanceof RedisOutcome.Done) {
                     answered(System.nanoTime());
                 } else {
                     window.failed(units);
                 }
-                gateway.writes().track(partition(), outcome, gateway.map());
+                gateway.writes.track(partition(), outcome, gateway.map());
                 scripts = List.of();
                 completed(outcome, from, to, writes);
             }

@@ -27,7 +27,9 @@ public final class CommandRewrites {
     /** The options that every query gets. */
     private final List<Bytes> defaults = new ArrayList<>();
 
-    private final Map<String, String> parameters;
+
+    /** Returns the defaults as CONFIG GET shows them. */
+    public final Map<String, String> parameters;
     private final int maxNameBytes;
 
     /** @param renames words such as {@code CONFIG=other} and {@code KEYS=}, which apply in their order */
@@ -50,11 +52,6 @@ public final class CommandRewrites {
                 commands.put(names[1], command);
             }
         }
-    }
-
-    /** Returns the defaults as CONFIG GET shows them. */
-    public Map<String, String> parameters() {
-        return parameters;
     }
 
     /**

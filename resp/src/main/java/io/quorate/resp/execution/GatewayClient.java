@@ -53,13 +53,13 @@ public final class GatewayClient {
     /** Acts for the latest caller, who rarely changes. */
     private WorkerService service;
 
-    private final RedisSettings settings;
+    public final RedisSettings settings;
     private final Supplier<Caller> caller;
     private final ClientMemory.Timer timer;
 
-    private final Disconnect disconnect;
+    public final Disconnect disconnect;
     private final Consumer<RuntimeException> onFailure;
-    private final WriteTracker writes = new WriteTracker();
+    public final WriteTracker writes = new WriteTracker();
     private @Nullable Partitioning partitioning;
     private RedisBatchMerger.Kind lastKind = new RedisBatchMerger.Kind(Database.SHARDED, false, Caller.ANONYMOUS);
     private Caller lastCaller = Caller.ANONYMOUS;
@@ -79,18 +79,6 @@ public final class GatewayClient {
 
         this.disconnect = new Disconnect(isOpen, System::nanoTime);
         this.onFailure = onFailure;
-    }
-
-    public RedisSettings settings() {
-        return settings;
-    }
-
-    public Disconnect disconnect() {
-        return disconnect;
-    }
-
-    public WriteTracker writes() {
-        return writes;
     }
 
     /** For the worker's state only: a request must be sent through this class. */

@@ -84,7 +84,7 @@ public final class PartitionQueues {
 
     /** Withdraws the calls that have not run yet, because the connection has ended. */
     public void abandon() {
-        gateway.disconnect().abandon();
+        gateway.disconnect.abandon();
         if (order.spansPartitions()) {
             gateway.service().clientLeft();
         }
@@ -192,7 +192,7 @@ public final class PartitionQueues {
             }
             reservedBytes -= discardedBytes;
             boolean fitsLater =
-                    !memory.fits(bytes) && bytes <= gateway.settings().memory().maxReplyBytes();
+                    !memory.fits(bytes) && bytes <= gateway.settings.memory().maxReplyBytes();
             discardedBytes = bytes > 2 * discardedBytes && fitsLater ? bytes : 0;
             return discardedBytes == 0;
         }

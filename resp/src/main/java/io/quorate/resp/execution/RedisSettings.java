@@ -74,7 +74,7 @@ public record RedisSettings(
 
     /** The cluster port has only the sharded database, which its protocol calls 0. */
     public Numbering numbering() {
-        return mode.isStandalone() ? discovery.settings().numbering().get() : Numbering.DEFAULT;
+        return mode.isStandalone() ? discovery.settings.numbering().get() : Numbering.DEFAULT;
     }
 
     /** Returns the slots to which commands on the whole keyspace are limited, if they are. */

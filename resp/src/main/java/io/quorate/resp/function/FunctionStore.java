@@ -74,7 +74,7 @@ public final class FunctionStore {
             try {
                 Version current = reply.equals(Reply.OK)
                         ? before
-                        : decode(reply, gateway.settings().shared().scripts().engine());
+                        : decode(reply, gateway.settings.shared().scripts().engine);
                 if (invalidations == invalidationsBefore && startNanos - leaseStartNanos > 0) {
                     known = current;
                     leaseStartNanos = startNanos;
@@ -144,10 +144,10 @@ public final class FunctionStore {
 
     private void revokeLeases(GatewayClient gateway, Runnable then) {
         invalidate();
-        PeerQueries peers = gateway.settings().shared().peers();
+        PeerQueries peers = gateway.settings.shared().peers();
         peers.queryConnected(new PeerQuery(PeerQuery.Kind.FUNCTIONS_CHANGED, List.of()), replies -> {
             boolean haveAll = gateway.map().workers().keySet().stream()
-                    .allMatch(worker -> worker.equals(peers.self()) || replies.containsKey(worker));
+                    .allMatch(worker -> worker.equals(peers.self) || replies.containsKey(worker));
             gateway.after(haveAll ? 0 : OUTWAIT_MILLIS, then);
         });
     }

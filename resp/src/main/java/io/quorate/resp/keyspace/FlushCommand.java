@@ -54,17 +54,17 @@ public final class FlushCommand {
         if (arguments.count() > 2 || (arguments.count() == 2 && !MODES.contains(arguments.keyword(1)))) {
             throw Errors.syntax();
         }
-        if (!client.settings().config().get().allowFlush() && !client.isLoader()) {
+        if (!client.settings.config().get().allowFlush() && !client.isLoader()) {
             // As a limit, it also aborts a transaction.
             throw CommandException.limit(Errors.flushIsOff(arguments.keyword(0)));
         }
 
         Database selected = client.database();
         return new Prepared.Exclusive(callback -> {
-            var flush = new FlushCommand(client.gateway());
-            if (arguments.keyword(0).equals("FLUSHALL") && client.settings().mode() != ServerMode.CLUSTER) {
+            var flush = new FlushCommand(client.gateway);
+            if (arguments.keyword(0).equals("FLUSHALL") && client.settings.mode() != ServerMode.CLUSTER) {
                 Consumer<Reply> flushed =
-                        _ -> client.settings().server().snapshots().ifPresent(Snapshots::flushed);
+                        _ -> client.settings.server().snapshots().ifPresent(Snapshots::flushed);
                 flush.run(flush.keyOfEachPartition(), flush::clear, flushed.andThen(callback));
             } else if (client.permissions().canFlush(selected)) {
                 flush.run(
@@ -73,7 +73,7 @@ public final class FlushCommand {
                         callback);
             } else {
                 callback.accept(Errors.of(
-                        client.deny(client.gateway().service().numbering().describe("FLUSHDB", selected))));
+                        client.deny(client.gateway.service().numbering().describe("FLUSHDB", selected))));
             }
         });
     }
@@ -99,7 +99,7 @@ public final class FlushCommand {
         return database.isSharded()
                 ? IntStream.range(0, count)
                         .boxed()
-                        .filter(partition -> gateway.settings()
+                        .filter(partition -> gateway.settings
                                 .slots()
                                 .map(slots -> slots.get(partition * Partitioning.SLOTS / count))
                                 .orElse(true))
@@ -109,7 +109,7 @@ public final class FlushCommand {
     private void clear(Bytes key, Runnable done) {
         gateway.write(WriteRequest.of(new Command.Clear(key)), outcome -> {
             switch (outcome) {
-                case Outcome.Applied applied -> gateway.writes().applied(partitioning.of(key), applied);
+                case Outcome.Applied applied -> gateway.writes.applied(partitioning.of(key), applied);
                 case Outcome.NotApplied not -> failed(Errors.of(not.problem(), not.detail()));
                 case Outcome.Unknown unknown -> failed(Errors.of(unknown));
                 case Outcome.ConditionFailed _ ->
@@ -124,14 +124,14 @@ public final class FlushCommand {
                 partition,
                 gateway.map().partitions(),
                 selected,
-                gateway.settings().maxValueBytes(),
+                gateway.settings.maxValueBytes(),
                 true,
                 List.of(InternalCommands.FLUSH));
         gateway.run(request, outcome -> {
             if (GatewayClient.reply(outcome, 0) instanceof Reply.ErrorReply why) {
                 failed(why);
             } else {
-                gateway.writes().applied(request.partition(), ((RedisOutcome.Done) outcome).acks(), gateway.map());
+                gateway.writes.applied(request.partition(), ((RedisOutcome.Done) outcome).acks(), gateway.map());
             }
             done.run();
         });

@@ -65,8 +65,8 @@ public final class ListingCommands {
     }
 
     private static Prepared randomKey(ClientState client) {
-        DatabaseScans scans = client.scans(client.settings().slots());
-        return Prepared.inTurn(client.registry().pages, client, callback -> {
+        DatabaseScans scans = client.scans(client.settings.slots());
+        return Prepared.inTurn(client.registry.pages, client, callback -> {
             int partitions = scans.partitioning().partitions();
             randomKey(scans, ThreadLocalRandom.current().nextInt(partitions), Bytes.EMPTY, partitions, callback);
         });
@@ -74,9 +74,9 @@ public final class ListingCommands {
 
     /** Only a scan waits for its turn among the listings. */
     private static Prepared size(Arguments arguments, ClientState client) {
-        Prepared.Exclusive scan = count(client, client.scans(client.settings().slots()));
+        Prepared.Exclusive scan = count(client, client.scans(client.settings.slots()));
         return new Prepared.Exclusive(callback -> KeyCount.maintained(
-                client.gateway(),
+                client.gateway,
                 List.of(client.database()),
                 true,
                 counts -> callback.accept(new Reply.Int(counts.getFirst().keys())),
@@ -85,7 +85,7 @@ public final class ListingCommands {
     }
 
     public static Prepared.Exclusive count(ClientState client, DatabaseScans scans) {
-        return Prepared.inTurn(client.registry().listings, client, callback -> {
+        return Prepared.inTurn(client.registry.listings, client, callback -> {
             CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY);
             scan.run(
                     scans::scan,
@@ -97,7 +97,7 @@ public final class ListingCommands {
     private static Prepared keys(Arguments arguments, ClientState client) throws CommandException {
         Glob glob = new Glob(arguments.at(1));
         checkSpelling(glob, client);
-        return keys(client, client.scans(client.settings().slots()), glob, Long.MAX_VALUE);
+        return keys(client, client.scans(client.settings.slots()), glob, Long.MAX_VALUE);
     }
 
     static void checkSpelling(Glob glob, ClientState client) throws CommandException {
@@ -108,7 +108,7 @@ public final class ListingCommands {
 
     public static Prepared keys(ClientState client, DatabaseScans scans, Glob glob, long limit) {
         Prepared.Work scan = callback -> new KeysScan(client, scans, glob, limit, callback).page(Bytes.EMPTY);
-        return Prepared.inTurn(client.registry().listings, client, scan);
+        return Prepared.inTurn(client.registry.listings, client, scan);
     }
 
     /** Collects the reply to KEYS page by page. */
@@ -153,7 +153,7 @@ public final class ListingCommands {
 
         private void next(ScanOutcome.Page page) {
             client.listingBytes = bytes > UNCOUNTED_KEYS_BYTES ? bytes : 0;
-            if (client.listingBytes > 0 && !client.memory().mayKeep()) {
+            if (client.listingBytes > 0 && !client.memory.mayKeep()) {
                 callback.accept(Errors.failure("OOM there are too many such keys: use SCAN, or raise CLIENT_MEMORY"));
             } else if (found.size() >= limit) {
                 callback.accept(new Reply.Array(found.subList(0, (int) limit)));

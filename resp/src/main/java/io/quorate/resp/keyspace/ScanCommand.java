@@ -74,11 +74,11 @@ public final class ScanCommand {
     }
 
     static Prepared of(Arguments arguments, ClientState client) throws CommandException {
-        RedisSettings settings = client.settings();
+        RedisSettings settings = client.settings;
         short layout = settings.mode() == ServerMode.CLUSTER
                 ? settings.discovery().topology(ServerMode.CLUSTER).layout()
                 : 0;
-        return of(arguments, client, client.scans(client.settings().slots()), layout);
+        return of(arguments, client, client.scans(client.settings.slots()), layout);
     }
 
     /** @param layout see {@link Position} */
@@ -91,7 +91,7 @@ public final class ScanCommand {
             return Prepared.ofReply(reply(0, List.of()));
         }
         Prepared.Work scan = callback -> new ScanCommand(client, scans, cursor, options, layout, callback).find();
-        return Prepared.inTurn(client.registry().pages, client, scan);
+        return Prepared.inTurn(client.registry.pages, client, scan);
     }
 
     private void find() {
@@ -149,7 +149,7 @@ public final class ScanCommand {
         left -= page.count();
         pagesLeft--;
         client.listingBytes = bytes > UNCOUNTED_BYTES ? bytes : 0;
-        boolean isFull = client.listingBytes > 0 && !client.memory().mayKeep();
+        boolean isFull = client.listingBytes > 0 && !client.memory.mayKeep();
         Optional<Position> next = next(position, page.next());
         // The leader has reached its limit of deleted or expired keys, and the next page may take as long.
         boolean isFruitless = page.count() == 0

@@ -59,7 +59,7 @@ public final class PeerQueries {
 
     private record Pending(Set<String> awaited, SortedMap<String, Reply> replies, Runnable onEnd) {}
 
-    private final String self;
+    public final String self;
     private final Network network;
     private final Scheduler scheduler;
     private final Map<PeerQuery.Kind, Handler> handlers = new EnumMap<>(PeerQuery.Kind.class);
@@ -84,10 +84,6 @@ public final class PeerQueries {
         this.self = self;
         this.network = network;
         this.scheduler = scheduler;
-    }
-
-    public String self() {
-        return self;
     }
 
     public ClusterMap map() {

@@ -146,7 +146,7 @@ public final class SharedCursors {
         Set<String> workers = peers.map().workers().keySet();
         int count = Math.max(1, workers.size());
         long turn =
-                workers.stream().filter(id -> id.compareTo(peers.self()) < 0).count() % count;
+                workers.stream().filter(id -> id.compareTo(peers.self) < 0).count() % count;
         long cursor;
         do {
             cursor = FIRST + sequence++ % (SPAN / count) * count + turn;

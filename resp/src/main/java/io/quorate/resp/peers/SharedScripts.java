@@ -49,7 +49,7 @@ public final class SharedScripts {
 
     private static final Bytes FUNCTIONS = Bytes.utf8("FUNCTION");
 
-    private final ScriptEngine engine;
+    public final ScriptEngine engine;
     private final PeerQueries peers;
     private final SequencedSet<Bytes> sent = new LinkedHashSet<>();
     private Killer killer = (_, _) -> Killed.NOTHING;
@@ -75,10 +75,6 @@ public final class SharedScripts {
                 (_, user) -> running.apply(user.stream().findFirst().flatMap(Bytes::asUtf8))
                         .map(found -> Reply.array(new Reply.Bulk(found.name()), new Reply.Int(found.millis())))
                         .orElse(Reply.NULL));
-    }
-
-    public ScriptEngine engine() {
-        return engine;
     }
 
     private Optional<Program> received(Bytes source) {

@@ -62,7 +62,7 @@ public final class Monitors {
             Lines taken = Objects.requireNonNullElse(remote.put(worker, new Lines(scheduler.nanos())), new Lines(0));
             if (taken.dropped > 0) {
                 taken.lines.add(new Reply.Simple(
-                        start(0, peers.self() + ":0") + " \"(" + taken.dropped + " commands omitted)\""));
+                        start(0, peers.self + ":0") + " \"(" + taken.dropped + " commands omitted)\""));
             }
             return new Reply.Array(taken.lines);
         });
@@ -132,7 +132,7 @@ public final class Monitors {
             quote(index > 0 && REDACTED.contains(name) ? Bytes.utf8("(redacted)") : arguments.at(index), text);
         }
         Reply line = new Reply.Simple(text.length() < MAX_LINE_BYTES ? text.toString() : text + " \"...\"");
-        deliver(peers.self(), line);
+        deliver(peers.self, line);
         remote.values().removeIf(waiting -> scheduler.nanos() - waiting.sinceNanos > EXPIRY_NANOS);
         for (Lines waiting : remote.values()) {
             waiting.bytes += text.length();

@@ -64,7 +64,7 @@ public record PortView(Discovery discovery, ServerMode mode) {
                     .filter(_ -> database.isSharded() && discovery.hasSlot(Partitioning.slot(key)));
         }
         String renamed = parts.replaceFirst(
-                "__key$1@" + discovery.settings().numbering().get().number(database) + "__:");
+                "__key$1@" + discovery.settings.numbering().get().number(database) + "__:");
         return Optional.of(new Publication(
                 Bytes.wrap(renamed.getBytes(StandardCharsets.ISO_8859_1)),
                 publication.message(),

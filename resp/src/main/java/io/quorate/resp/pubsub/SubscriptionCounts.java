@@ -84,7 +84,9 @@ public final class SubscriptionCounts {
 
     private final PeerQueries peers;
     private final Scheduler scheduler;
-    private final long maxBytes;
+
+    /** The memory for the subscriptions of one worker. Those of a larger worker are counted only up to it. */
+    final long maxBytes;
     private final Map<String, Iterator<Topic>> resending = new HashMap<>();
     private final Table local = new Table();
     private final Map<String, Table> remote = new HashMap<>();
@@ -117,11 +119,6 @@ public final class SubscriptionCounts {
     /** The number of this worker's patterns, or of its channels of both kinds. */
     public int countLocal(Topic.Kind kind) {
         return local.of(kind).size();
-    }
-
-    /** The memory for the subscriptions of one worker. Those of a larger worker are counted only up to it. */
-    long maxBytes() {
-        return maxBytes;
     }
 
     private void resend(String worker, Kind kind, Iterator<Topic> topics) {
@@ -256,7 +253,7 @@ public final class SubscriptionCounts {
                 new PeerQuery(Kind.SUBSCRIBERS, encoded),
                 replies -> {
                     List<Reply> all = new ArrayList<>(replies);
-                    if (workers.test(peers.self())) {
+                    if (workers.test(peers.self)) {
                         all.add(localCounts(encoded));
                     }
                     List<Reply> pairs = new ArrayList<>();
@@ -284,7 +281,7 @@ public final class SubscriptionCounts {
     public void topics(
             PortView view, Topic filter, Function<SortedSet<Bytes>, Reply> summary, Consumer<Reply> callback) {
         Predicate<String> workers = view.workers(filter.kind());
-        Reply own = workers.test(peers.self()) ? matching(filter) : Reply.array();
+        Reply own = workers.test(peers.self) ? matching(filter) : Reply.array();
         if (own instanceof Reply.ErrorReply) {
             callback.accept(own);
             return;

@@ -45,11 +45,11 @@ public final class Subscriptions {
     /** The limit of one subscriber's unsent output, as in Redis's {@code client-output-buffer-limit pubsub}. */
     static final long MAX_UNSENT_BYTES = 32 << 20;
 
-    private final SubscriptionCounts counts;
+    public final SubscriptionCounts counts;
     private final Scheduler scheduler;
     private final FeedDriver feed;
     private final long maxTotalUnsentBytes;
-    private final PubSubMetrics metrics = new PubSubMetrics();
+    public final PubSubMetrics metrics = new PubSubMetrics();
     private final Map<Topic, Set<Subscriber>> byTopic = new HashMap<>();
 
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
@@ -78,14 +78,6 @@ public final class Subscriptions {
         this.maxTotalUnsentBytes = maxTotalUnsentBytes;
     }
 
-    public PubSubMetrics metrics() {
-        return metrics;
-    }
-
-    public SubscriptionCounts counts() {
-        return counts;
-    }
-
     /** Subscribes to all topics or to none, and calls back with {@link #CONFIRMED} or an error. */
     public void subscribe(Subscriber subscriber, List<Topic> topics, ClusterMap map, Consumer<Reply> callback) {
         if (!subscriber.isSubscribed()) {
@@ -109,7 +101,7 @@ public final class Subscriptions {
         if (longest > MAX_NAME_BYTES) {
             callback.accept(
                     Errors.failure("ERR the channel name or pattern is longer than " + MAX_NAME_BYTES + " bytes"));
-        } else if (memoryBytes + bytes > counts.maxBytes()) {
+        } else if (memoryBytes + bytes > counts.maxBytes) {
             callback.accept(
                     Errors.failure(
                             "ERR this worker has reached its limit of subscriptions; connect to another worker, or raise CLIENT_MEMORY"));

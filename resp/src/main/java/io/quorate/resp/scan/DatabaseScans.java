@@ -47,7 +47,9 @@ public final class DatabaseScans implements AtomicPage.Host {
     private final GatewayClient gateway;
     private final Database database;
     private final Optional<BitSet> slots;
-    private final Set<Database> skipped = new TreeSet<>();
+
+    /** The other databases that the scans have met so far. */
+    final Set<Database> skipped = new TreeSet<>();
 
     /** Whether the current attempt of an {@link AtomicPage} runs without pausing transactions. */
     private boolean avoidsTransactions;
@@ -100,11 +102,6 @@ public final class DatabaseScans implements AtomicPage.Host {
         return skipped.stream().map(Database::end).anyMatch(position::equals);
     }
 
-    /** The other databases that the scans have met so far. */
-    Set<Database> skipped() {
-        return skipped;
-    }
-
     /** Matches in slices, because one long key can take milliseconds. It skips the rest once the client has gone. */
     public void forEachMatch(
             List<KeyedRecord> records,
@@ -147,7 +144,7 @@ public final class DatabaseScans implements AtomicPage.Host {
         Supplier<MergedScan> scans =
                 () -> new MergedScan(partitioning(), prefix, from, ScanRequest.MAX_LIMIT, ScanDetail.KEYS).large();
         new AtomicPage(this, partitioning(), prefix, scans, scan -> callback.accept(outcome(scan)))
-                .start(TimeUnit.MILLISECONDS.toNanos(gateway.settings().commandTimeoutMillis()));
+                .start(TimeUnit.MILLISECONDS.toNanos(gateway.settings.commandTimeoutMillis()));
     }
 
     private ScanOutcome outcome(MergedScan scan) {
@@ -179,7 +176,7 @@ public final class DatabaseScans implements AtomicPage.Host {
 
     @Override
     public boolean isAbandoned() {
-        return !gateway.disconnect().isOpen();
+        return !gateway.disconnect.isOpen();
     }
 
     /** Reads a page, which may be empty although it is not the last. The request's prefix must be possible. */

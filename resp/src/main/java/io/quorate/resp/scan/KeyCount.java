@@ -122,7 +122,7 @@ public final class KeyCount {
                     .toList());
         }
         var scans =
-                new DatabaseScans(gateway, Database.SHARDED, gateway.settings().slots());
+                new DatabaseScans(gateway, Database.SHARDED, gateway.settings.slots());
         int[] shown = IntStream.range(0, partitioning.partitions())
                 .filter(partition -> scans.share(partition) > 0)
                 .toArray();
@@ -144,7 +144,7 @@ public final class KeyCount {
     }
 
     private static List<Database> shown(GatewayClient gateway, List<Database> databases) {
-        return gateway.settings().mode() == ServerMode.CLUSTER
+        return gateway.settings.mode() == ServerMode.CLUSTER
                 ? databases.stream().filter(Database::isSharded).toList()
                 : databases;
     }
@@ -178,7 +178,7 @@ public final class KeyCount {
         }
         Database database = databases.getFirst();
         DatabaseScans scans =
-                new DatabaseScans(gateway, database, gateway.settings().slots());
+                new DatabaseScans(gateway, database, gateway.settings.slots());
         CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, ScanDetail.KEYS);
         scan.run(scans::scan, () -> {
             if (scan.failure().isPresent()) {
@@ -188,7 +188,7 @@ public final class KeyCount {
             counted.add(new Count(database, scan.count(), scan.expiring()));
             List<Database> others = databases.stream()
                     .skip(1)
-                    .filter(other -> !database.isSharded() || scans.skipped().contains(other))
+                    .filter(other -> !database.isSharded() || scans.skipped.contains(other))
                     .toList();
             scanEach(gateway, others, counted, callback);
         });

@@ -148,9 +148,9 @@ public final class LogOpener {
             throws IOException {
         allocator.prepare();
         OpenSegment segment = Objects.requireNonNull(allocator.take());
-        segment.write(first.seal(segment.segmentId(), logId, number, number - 1));
+        segment.write(first.seal(segment.segmentId, logId, number, number - 1));
         SegmentInfo info =
-                new SegmentInfo(segment.segmentId(), first.firstSequence(), first.lastSequence(), segment.sizeBytes());
+                new SegmentInfo(segment.segmentId, first.firstSequence(), first.lastSequence(), segment.sizeBytes);
         return new SharedLog.Start(logId, number, segment, info, older, allocator);
     }
 }

@@ -43,7 +43,7 @@ final class LogScan {
                     if (unusable != null) {
                         return unusable;
                     }
-                    starts.add(new SegmentChain.Start(segmentId, segment.sizeBytes(), segment.intactBlock(0)));
+                    starts.add(new SegmentChain.Start(segmentId, segment.sizeBytes, segment.intactBlock(0)));
                 }
             }
             return starts.isEmpty() ? withoutSegments(names) : withSegments(starts);
@@ -60,7 +60,7 @@ final class LogScan {
             throws UnreadableException {
         String name = SegmentNames.SEGMENT.of(segmentId);
         if (!segment.hasAlignedSize()) {
-            return ScanResult.corrupt(name, segment.sizeBytes(), 0, 0, "the file is truncated");
+            return ScanResult.corrupt(name, segment.sizeBytes, 0, 0, "the file is truncated");
         }
         BlockPrefix prefix = segment.prefix(0);
         if (prefix != null && prefix.segmentId() == segmentId && prefix.version() != BlockFormatV1.VERSION) {

@@ -95,13 +95,13 @@ final class LogWriter {
         }
         segment.close();
         segment = following;
-        catalog.rolled(segment.segmentId(), segment.sizeBytes());
+        catalog.rolled(segment.segmentId, segment.sizeBytes);
         maintenanceDue.run();
         return true;
     }
 
     private void write(BlockBuffer block) throws IOException {
-        ByteBuffer bytes = block.seal(segment.segmentId(), logId, durableNumber + 1, durableNumber);
+        ByteBuffer bytes = block.seal(segment.segmentId, logId, durableNumber + 1, durableNumber);
         int length = bytes.remaining();
         long startNanos = System.nanoTime();
         syncStartNanos = startNanos;

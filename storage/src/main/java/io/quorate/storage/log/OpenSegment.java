@@ -6,23 +6,15 @@ import java.nio.ByteBuffer;
 
 /** A segment that is open for appending blocks. */
 final class OpenSegment {
-    private final long segmentId;
+    final long segmentId;
     private final SegmentFile file;
-    private final long sizeBytes;
+    final long sizeBytes;
     private long nextOffset;
 
     OpenSegment(long segmentId, SegmentFile file, long sizeBytes) {
         this.segmentId = segmentId;
         this.file = file;
         this.sizeBytes = sizeBytes;
-    }
-
-    long segmentId() {
-        return segmentId;
-    }
-
-    long sizeBytes() {
-        return sizeBytes;
     }
 
     boolean hasSpaceFor(int blockBytes) {

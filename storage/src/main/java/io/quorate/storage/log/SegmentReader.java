@@ -18,7 +18,7 @@ final class SegmentReader implements AutoCloseable {
 
     private final long segmentId;
     private final SegmentFile file;
-    private final long sizeBytes;
+    final long sizeBytes;
     private final ReadWindow window;
 
     /** The range of the file that the window holds. */
@@ -31,10 +31,6 @@ final class SegmentReader implements AutoCloseable {
         this.window = window;
         file = files.open(SegmentNames.SEGMENT.of(segmentId));
         sizeBytes = file.sizeBytes();
-    }
-
-    long sizeBytes() {
-        return sizeBytes;
     }
 
     boolean hasAlignedSize() {

@@ -33,11 +33,7 @@ import org.apache.ratis.util.MD5FileUtil;
 public final class SnapshotFiles {
     private static final String UNFINISHED = ".unfinished";
 
-    private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
-
-    public SimpleStateMachineStorage storage() {
-        return storage;
-    }
+    public final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
     /** Deletes partial snapshots left by a crash and creates missing digest files. */
     public void open(RaftStorage raftStorage) throws IOException {

@@ -141,7 +141,7 @@ final class MetadataStateMachine extends BaseStateMachine {
 
     @Override
     public StateMachineStorage getStateMachineStorage() {
-        return snapshots.storage();
+        return snapshots.storage;
     }
 
     /** Ratis calls this before it syncs the log, and waits for it. */

@@ -45,10 +45,14 @@ public final class RatisMetadataLog implements MetadataLog {
     private final Consumer<Throwable> onFailure;
     private final ListenerThread listenerThread;
     private final LeadershipNotifier notifier;
-    private final GroupMember member;
+
+    /** Returns this controller as a member of its group, through which the membership is read and changed. */
+    public final GroupMember member;
     private final Proposer proposer;
     private final SlowDiskGuard diskGuard;
-    private final Optional<Long> recoveredAtMillis;
+
+    /** The wall-clock time of the last {@link ControllerRecovery} of this controller. */
+    public final Optional<Long> recoveredAtMillis;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean failed = new AtomicBoolean();
 
@@ -126,16 +130,6 @@ public final class RatisMetadataLog implements MetadataLog {
         } else {
             proposer.propose(command, member.members().size() > 1 ? diskGuard.watch(callback) : callback);
         }
-    }
-
-    /** Returns this controller as a member of its group, through which the membership is read and changed. */
-    public GroupMember member() {
-        return member;
-    }
-
-    /** The wall-clock time of the last {@link ControllerRecovery} of this controller. */
-    public Optional<Long> recoveredAtMillis() {
-        return recoveredAtMillis;
     }
 
     @Override

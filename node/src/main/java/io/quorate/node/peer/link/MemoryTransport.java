@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** Passes frames to another event loop in this process without encoding them, one task for each write. */
 final class MemoryTransport implements Transport {
     private final Context context;
-    private final MemoryTransport other;
+    final MemoryTransport other;
 
     /** Bytes written to this end but not yet delivered. */
     private final AtomicLong waitingBytes = new AtomicLong();
 
     private @Nullable Receiver receiver;
 
-    /** Creates a pair of ends: this one on {@code local}, and {@link #other()} on {@code remote}. */
+    /** Creates a pair of ends: this one on {@code local}, and {@link #other} on {@code remote}. */
     MemoryTransport(Context local, Context remote) {
         this.context = local;
         this.other = new MemoryTransport(remote, this);
@@ -33,10 +33,6 @@ final class MemoryTransport implements Transport {
     private MemoryTransport(Context local, MemoryTransport other) {
         this.context = local;
         this.other = other;
-    }
-
-    MemoryTransport other() {
-        return other;
     }
 
     @Override

@@ -50,7 +50,7 @@ final class OutgoingLink {
     private final LinkEnvironment environment;
     private final Transports transports;
     private final String peerId;
-    private final HostPort address;
+    final HostPort address;
     private final Backoff backoff;
     private final FrameQueue queue = new FrameQueue();
 
@@ -71,10 +71,6 @@ final class OutgoingLink {
         PeerSettings settings = environment.settings();
         this.backoff = new Backoff(settings.minBackoffMillis(), settings.maxBackoffMillis(), random);
         dialAfter(backoff.nextMillis());
-    }
-
-    HostPort address() {
-        return address;
     }
 
     boolean writable() {

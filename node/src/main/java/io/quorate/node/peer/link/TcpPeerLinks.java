@@ -80,7 +80,7 @@ final class TcpPeerLinks implements PeerLinks {
 
     private void dial(String peerId, HostPort address) {
         OutgoingLink present = outgoing.get(peerId);
-        if (present != null && present.address().equals(address)) {
+        if (present != null && present.address.equals(address)) {
             return;
         }
         drop(peerId, "the peer's address changed to " + address);

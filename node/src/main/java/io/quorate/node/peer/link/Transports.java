@@ -55,7 +55,7 @@ final class Transports {
                     .map(socket -> new TcpTransport(socket, tls));
         }
         MemoryTransport transport = new MemoryTransport(context, local.context());
-        local.context().runOnContext(_ -> local.accept().accept(transport.other()));
+        local.context().runOnContext(_ -> local.accept().accept(transport.other));
         return Future.succeededFuture(transport);
     }
 

@@ -72,7 +72,7 @@ final class ControllerLog {
 
     /** Tells the operator of a separate controller how the stored group differs from the configured one. */
     void describeGroup() {
-        List<String> members = log.orElseThrow().member().members().stream()
+        List<String> members = log.orElseThrow().member.members().stream()
                 .map(ControllerPeer::id)
                 .toList();
         if (!members.contains(options.id())) {
@@ -100,7 +100,7 @@ final class ControllerLog {
     Optional<String> activeController() {
         // A node whose change of the group was abandoned still knows the leader of that time.
         return log.flatMap(open -> options.node().hasBothRoles()
-                        && open.member().members().stream()
+                        && open.member.members().stream()
                                 .noneMatch(member -> member.id().equals(options.id()))
                 ? options.node().link().activeController()
                 : open.activity().activeControllerId().flatMap(this::httpOf));
@@ -108,7 +108,7 @@ final class ControllerLog {
 
     private Optional<String> httpOf(String id) {
         return log.filter(_ -> !id.equals(options.id()))
-                .map(open -> open.member().peer(id))
+                .map(open -> open.member.peer(id))
                 .orElseGet(() -> options.group().stream()
                         .filter(peer -> peer.id().equals(id))
                         .findFirst())

@@ -78,7 +78,7 @@ final class ControllerLoop {
         metadata = log;
 
         links = peerLinks;
-        log.recoveredAtMillis().map(ControllerInput.Recovered::new).ifPresent(buffered::addFirst);
+        log.recoveredAtMillis.map(ControllerInput.Recovered::new).ifPresent(buffered::addFirst);
         List<ControllerInput> held = List.copyOf(buffered);
         buffered.clear();
         held.forEach(this::input);

@@ -84,7 +84,7 @@ final class GroupMembership implements GroupService {
     }
 
     private List<ControllerPeer> peers() {
-        return log.get().map(open -> open.member().members()).orElse(List.of());
+        return log.get().map(open -> open.member.members()).orElse(List.of());
     }
 
     /** Returns the HTTP addresses of the other members, by ID. */
@@ -103,7 +103,7 @@ final class GroupMembership implements GroupService {
     /** Reports the members' releases to the core, and changed addresses to the workers. Active controller only. */
     void refresh() {
         if (loop.core().state().growth().isPresent()) {
-            log.get().ifPresent(open -> updateAddresses(open.member()));
+            log.get().ifPresent(open -> updateAddresses(open.member));
         }
         probe(releases -> loop.input(new ControllerInput.ControllersProbed(releases)));
         if (!announced.equals(others())) {
@@ -118,7 +118,7 @@ final class GroupMembership implements GroupService {
             SortedSet<String> voters = ids(peers());
             if (!voters.equals(loop.core().voters())
                     && log.get()
-                            .filter(open -> open.member().hasStableMembers())
+                            .filter(open -> open.member.hasStableMembers())
                             .isPresent()) {
                 loop.input(new ControllerInput.VotersObserved(voters));
             }
@@ -288,7 +288,7 @@ final class GroupMembership implements GroupService {
         List<ControllerPeer> before = peers();
         runBlocking(
                 open -> {
-                    if (!open.member().change(before, after)) {
+                    if (!open.member.change(before, after)) {
                         return Optional.of(new Failure(
                                 Problem.DEADLINE,
                                 "The membership change did not complete. Check that the controllers can"

@@ -54,7 +54,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
         this.snapshots = snapshots;
         this.maxMessageBytes = maxMessageBytes;
         this.config = config;
-        this.serverCalls = new ServerCalls(shared.subscriptions().counts(), map, Release.SOFTWARE.version());
+        this.serverCalls = new ServerCalls(shared.subscriptions().counts, map, Release.SOFTWARE.version());
         this.shared = shared;
         this.store = store;
         this.access = access;
@@ -67,12 +67,12 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public long subscribers(Bytes channel, boolean isShard) {
-        return shared.subscriptions().counts().countReceivers(channel, isShard);
+        return shared.subscriptions().counts.countReceivers(channel, isShard);
     }
 
     @Override
     public Optional<ScriptEngine.Program> program(RedisBatch.Script script) {
-        ScriptEngine scripts = shared.scripts().engine();
+        ScriptEngine scripts = shared.scripts().engine;
         Optional<ScriptEngine.Program> cached = scripts.find(script.sha1());
         try {
             return cached.isPresent() || script.source().isEmpty()

@@ -92,7 +92,7 @@ final class ClientServers {
         options.process()
                 .snapshots()
                 .add(
-                        shared.peers().self(),
+                        shared.peers().self,
                         new SnapshotLink.Loop(
                                 task -> context.runOnContext(_ -> task.run()),
                                 service,
@@ -218,11 +218,11 @@ final class ClientServers {
                 memory.usage(),
                 redis,
                 redisPort,
-                shared.scripts().engine().cachedScripts(),
+                shared.scripts().engine.cachedScripts(),
                 store.tasks.started(),
                 shared.keyspace(),
                 shared.migrations().state(),
-                shared.subscriptions().metrics(),
+                shared.subscriptions().metrics,
                 store.stats());
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /** The worker of a node: its event loops, which start and stop together and share their metrics. */
 public final class WorkerLoops implements Service {
     private final List<WorkerOptions> options;
-    private final Telemetry telemetry = new Telemetry(Release.SOFTWARE);
+    public final Telemetry telemetry = new Telemetry(Release.SOFTWARE);
     private final List<Supervisor<WorkerNode>> loops;
 
     /** @param onExit receives the failure of any loop, after which the caller stops the others */
@@ -70,10 +70,6 @@ public final class WorkerLoops implements Service {
                 ? memory.warning(1, first().config().memoryBytes())
                 : Optional.of("Each of the " + loops.size() + " loops has " + (memory.tableBytes() >> 20)
                         + " MiB of MEMORY.");
-    }
-
-    public Telemetry telemetry() {
-        return telemetry;
     }
 
     public WorkerQueries queries() {

@@ -68,7 +68,7 @@ class MembershipChangeTest {
     }
 
     private void add(GroupUnderTest group, String id) {
-        GroupMember active = ((RatisMetadataLog) group.log(group.active())).member();
+        GroupMember active = ((RatisMetadataLog) group.log(group.active())).member;
         group.start(id);
         List<ControllerPeer> after = new ArrayList<>(active.members());
         after.add(peer(id));
@@ -92,7 +92,7 @@ class MembershipChangeTest {
             group.awaitCommands(numbered("command", 7));
 
             String last = group.active();
-            GroupMember active = ((RatisMetadataLog) group.log(last)).member();
+            GroupMember active = ((RatisMetadataLog) group.log(last)).member;
             assertThat(active.change(peers.subList(0, 4), peers.subList(0, 3)))
                     .as("the expected membership is stale")
                     .isFalse();
@@ -148,7 +148,7 @@ class MembershipChangeTest {
             group.commit("command1");
             List.of("c2", "c3").forEach(id -> add(group, id));
             group.stop("c1");
-            GroupMember active = ((RatisMetadataLog) group.log(group.active())).member();
+            GroupMember active = ((RatisMetadataLog) group.log(group.active())).member;
             assertThat(active.change(active.members(), peers.subList(1, 3))).isTrue();
             group.start("c1");
             Eventually.holds("c1 stops", () -> ended.containsKey("c1"));
@@ -156,7 +156,7 @@ class MembershipChangeTest {
 
             MetadataDirectory.resetIfRemoved(directory.resolve("c1"));
             group.start("c1");
-            assertThat(((RatisMetadataLog) group.log("c1")).member().members()).isEmpty();
+            assertThat(((RatisMetadataLog) group.log("c1")).member.members()).isEmpty();
             group.stop("c1");
             add(group, "c1");
             group.commit("command2");
@@ -174,7 +174,7 @@ class MembershipChangeTest {
                 group.running().forEach(group::stop);
                 peers.set(i, elsewhere.get(i));
                 List.of("c1", "c2").forEach(group::start);
-                GroupMember active = ((RatisMetadataLog) group.log(group.active())).member();
+                GroupMember active = ((RatisMetadataLog) group.log(group.active())).member;
                 Eventually.holds("the address of " + id + " is known", active::hasUnloggedAddress);
                 assertThat(active.logAddresses()).isTrue();
                 assertThat(active.hasUnloggedAddress()).isFalse();
@@ -202,7 +202,7 @@ class MembershipChangeTest {
             group.start("c1");
             former.forEach(id -> awaitEnd(group, id));
 
-            assertThat(((RatisMetadataLog) group.log("c1")).recoveredAtMillis()).contains(1_234L);
+            assertThat(((RatisMetadataLog) group.log("c1")).recoveredAtMillis).contains(1_234L);
             add(group, "c4");
             group.commit("command7");
             group.awaitCommands(numbered("command", 7));

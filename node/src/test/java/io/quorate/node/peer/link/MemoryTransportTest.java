@@ -53,7 +53,7 @@ class MemoryTransportTest {
     void aSlowReceiverAppliesBackpressureUntilItCatchesUp() {
         CountDownLatch goesOn = new CountDownLatch(1);
         there.runOnContext(_ -> {
-            transport.other().start(new RecordingReceiver());
+            transport.other.start(new RecordingReceiver());
             awaitQuietly(goesOn);
         });
         assertThat(transport.write(List.of(HALF, HALF)).isComplete()).isTrue();
@@ -68,7 +68,7 @@ class MemoryTransportTest {
 
     @Test
     void closeIsDeliveredAfterEarlierWrites() throws InterruptedException {
-        there.runOnContext(_ -> transport.other().start(new RecordingReceiver()));
+        there.runOnContext(_ -> transport.other.start(new RecordingReceiver()));
         Future<Void> _ = transport.write(List.of(HALF));
         transport.close();
         assertThat(List.of(events.take(), events.take())).containsExactly("frame", PeerConnection.CLOSED_BY_PEER);

@@ -29,10 +29,14 @@ final class CountChange {
     private final ReplicaState state;
     private final CachedReplica cached;
     private final KeyRanges cleared;
-    private final Set<Database> clearedDatabases = new TreeSet<>();
+
+    /** The databases whose earlier counts are void. */
+    final Set<Database> clearedDatabases = new TreeSet<>();
     private final boolean isCompact;
     private final KeyTally difference;
-    private final List<Bytes> dropped = new ArrayList<>();
+
+    /** The IDs of the dropped collections, whose pages {@link #applyTo} does not subtract. */
+    final List<Bytes> dropped = new ArrayList<>();
 
     CountChange(
             RocksDatabase database,
@@ -89,16 +93,6 @@ final class CountChange {
         int generation = DataKeys.generation(change.space(), state.keyGeneration());
         cached.subtract(
                 difference, change.space(), key, () -> stored.value(state.meta().partition(), generation, key));
-    }
-
-    /** The databases whose earlier counts are void. */
-    Set<Database> clearedDatabases() {
-        return clearedDatabases;
-    }
-
-    /** The IDs of the dropped collections, whose pages {@link #applyTo} does not subtract. */
-    List<Bytes> dropped() {
-        return dropped;
     }
 
     void applyTo(KeyTally counts) {

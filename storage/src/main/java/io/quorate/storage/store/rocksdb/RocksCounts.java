@@ -130,8 +130,8 @@ final class RocksCounts implements AutoCloseable {
 
     private void apply(Counted counted, CountChange change) {
         change.applyTo(counted.sums);
-        counted.walks.forEach(pending -> pending.voided().addAll(change.clearedDatabases()));
-        for (Bytes id : change.dropped()) {
+        counted.walks.forEach(pending -> pending.voided().addAll(change.clearedDatabases));
+        for (Bytes id : change.dropped) {
             KeyRanges pages = new KeyRanges(List.of(id, PageKeys.end(id)));
             start(
                     counted,
