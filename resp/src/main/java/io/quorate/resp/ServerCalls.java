@@ -30,22 +30,12 @@ import java.util.function.Supplier;
  * The commands about the server that a script calls. The leader's worker answers them at once from what it knows,
  * without a connection and without asking other workers. Confined to the event loop.
  */
-public final class ServerCalls {
-
+public record ServerCalls(SubscriptionCounts counts, Supplier<ClusterMap> map, String version) {
     private static final String NOT_ALLOWED = "ERR This Redis command is not allowed from script";
 
     /** The work for each command of the table that COMMAND looks at, and for each topic that PUBSUB does. */
     private static final int ITEM_WORK = 20;
 
-    private final SubscriptionCounts counts;
-    private final Supplier<ClusterMap> map;
-    private final String version;
-
-    public ServerCalls(SubscriptionCounts counts, Supplier<ClusterMap> map, String version) {
-        this.counts = counts;
-        this.map = map;
-        this.version = version;
-    }
 
     /** Returns empty for an unknown command. */
     public Optional<ServerReply> serve(Arguments command, Permissions permissions) {

@@ -25,22 +25,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The transaction handling of one connection: WATCH, MULTI, EXEC, DISCARD and the queued commands. */
-final class Transactions {
+record Transactions(ClientState client, KeyCalls calls, PartitionQueues queues) {
     private static final String NO_MEMORY =
             "OOM the open transactions and requests of this worker's clients exceed CLIENT_MEMORY; nothing was changed";
 
     /** The commands of a longer transaction are assigned to partitions over several event loop iterations. */
     private static final int MAX_UNSLICED_COMMANDS = 16_384;
 
-    private final ClientState client;
-    private final KeyCalls calls;
-    private final PartitionQueues queues;
-
-    Transactions(ClientState client, KeyCalls calls, PartitionQueues queues) {
-        this.client = client;
-        this.calls = calls;
-        this.queues = queues;
-    }
 
     Reply begin() {
         if (client.transaction().isPresent()) {

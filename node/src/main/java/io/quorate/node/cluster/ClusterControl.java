@@ -14,16 +14,11 @@ import java.util.function.Consumer;
  * Controls the nodes of a local cluster: through the running {@code up} if there is one, otherwise with signals. Each
  * operation returns a line for the user.
  */
-public final class ClusterControl {
+public record ClusterControl(ClusterDirectory directory) {
     private static final int REQUEST_TIMEOUT_MILLIS = 90_000;
     private static final Duration DOWN_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-    private final ClusterDirectory directory;
-
-    public ClusterControl(ClusterDirectory directory) {
-        this.directory = directory;
-    }
 
     static CommandFailedException noSuchNode(String id, ClusterPlan plan) {
         return CommandFailedException.usage("Node '" + id + "' does not exist. The nodes of this cluster are "

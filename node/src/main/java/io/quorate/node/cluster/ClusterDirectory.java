@@ -21,19 +21,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The data directory of a cluster started with {@code up}: {@code cluster.json} and one subdirectory per node. */
-public final class ClusterDirectory {
+public record ClusterDirectory(Path root) {
     private static final int FORMAT = 1;
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
-    private final Path root;
 
-    public ClusterDirectory(Path root) {
-        this.root = root.toAbsolutePath().normalize();
-    }
-
-    public Path root() {
-        return root;
+public ClusterDirectory {
+ root = root.toAbsolutePath().normalize();
     }
 
     public NodeFiles node(String id) {

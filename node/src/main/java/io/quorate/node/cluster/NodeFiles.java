@@ -12,20 +12,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The directory of one node, with its data, its log and the identity of its process. */
-public final class NodeFiles {
+public record NodeFiles(Path root, String id) {
     private static final int TAIL_BYTES = 8_192;
 
-    private final Path root;
-    private final String id;
-
-    NodeFiles(Path root, String id) {
-        this.root = root;
-        this.id = id;
-    }
-
-    public String id() {
-        return id;
-    }
 
     public Path data() {
         return root.resolve("data");

@@ -113,7 +113,7 @@ record NodeReads(
 
     private Page takeSnapshot(Bytes prefix) throws RequestFailedException {
         CompletableFuture<Map.Entry<Cursors.Snapshot, MergedScan>> end = new CompletableFuture<>();
-        var snapshot = new AtomicSnapshot(new Host(end), partitioning);
+        var snapshot = new AtomicSnapshot(new Host(loop, end), partitioning);
         loop.executor()
                 .execute(() ->
                         snapshot.take(prefix, TIMEOUT_MILLIS, (taken, scan) -> end.complete(Map.entry(taken, scan))));
@@ -126,12 +126,7 @@ record NodeReads(
         }
     }
 
-    private final class Host implements AtomicPage.Host {
-        private final CompletableFuture<?> end;
-
-        Host(CompletableFuture<?> end) {
-            this.end = end;
-        }
+    private record Host(SnapshotLink.Loop loop, CompletableFuture<?> end) implements AtomicPage.Host {
 
         @Override
         public void send(ClientRequest request, Consumer<ClientReply> callback) {

@@ -28,8 +28,10 @@ import java.util.stream.Stream;
  *
  * <p>Each version of the record is accompanied by an empty file with its number in the name. An archive that is unpacked
  * over the directory brings an old record back, but cannot remove the newer of those files.
+ *
+ * @param directory the node's locked data directory
  */
-public final class SnapshotFile {
+public record SnapshotFile(RedisFiles files, DataDirectory directory, NodeState state) {
     /** The change time of a file that is about to be renamed. */
     private static final String UNKNOWN = "-";
 
@@ -55,20 +57,6 @@ public final class SnapshotFile {
         }
     }
 
-    private final RedisFiles files;
-    private final DataDirectory directory;
-    private final NodeState state;
-
-    /** @param directory the node's locked data directory */
-    public SnapshotFile(RedisFiles files, DataDirectory directory, NodeState state) {
-        this.files = files;
-        this.directory = directory;
-        this.state = state;
-    }
-
-    public RedisFiles files() {
-        return files;
-    }
 
     public Path path() {
         return files.snapshot();

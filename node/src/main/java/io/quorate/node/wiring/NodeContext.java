@@ -91,8 +91,7 @@ public record NodeContext(
         SecureLinks links = config.security().requiresAuth()
                 ? SecureLinks.authenticated(tls.orElseThrow(), self, required, strict, isNew)
                 : SecureLinks.of(tls, self, required, strict);
-        links.protectedMode(config.security().isProtected());
-        return links;
+        return links.protectedMode(config.security().isProtected());
     }
 
     /**

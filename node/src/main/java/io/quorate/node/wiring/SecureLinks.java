@@ -32,13 +32,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Adapts a node's optional {@link NodeTls} to the interfaces of the HTTP, Redis, peer and Raft adapters. */
-public final class SecureLinks implements Certificates {
-    private final Optional<NodeTls> nodeTls;
-    private boolean isProtected;
-
-    private SecureLinks(Optional<NodeTls> nodeTls) {
-        this.nodeTls = nodeTls;
-    }
+public record SecureLinks(Optional<NodeTls> nodeTls, boolean isProtected) implements Certificates {
 
     private static final String HTTP_REJECTION = "This port requires TLS. Use https instead of http.";
 
@@ -65,7 +59,7 @@ public final class SecureLinks implements Certificates {
             if (nodeTls.isPresent()) {
                 nodeTls.get().join(self, required, strict);
             }
-            return new SecureLinks(nodeTls);
+            return new SecureLinks(nodeTls, false);
         } catch (InvalidCertificateException error) {
             throw new StartupException(String.valueOf(error.getMessage()), error);
         }
@@ -98,9 +92,9 @@ public final class SecureLinks implements Certificates {
         return pipeline -> nodeTls.orElseThrow().addTlsDetector(pipeline, REDIS_REJECTION, allowsPlaintext);
     }
 
-    /** Sets PROTECTED_MODE, with which a node on another machine needs a certificate. Call before opening ports. */
-    public void protectedMode(boolean isOn) {
-        isProtected = isOn;
+/** Returns the links with PROTECTED_MODE, with which a node on another machine needs a certificate. */
+    public SecureLinks protectedMode(boolean isOn) {
+        return new SecureLinks(nodeTls, isOn);
     }
 
     /** Returns the dialer for requests to controllers. */

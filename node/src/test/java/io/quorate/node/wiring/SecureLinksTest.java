@@ -148,7 +148,7 @@ class SecureLinksTest {
     void untilThenProtectedModeDecidesOnOtherMachines(boolean isProtected, String from, boolean isAccepted)
             throws Exception {
         SecureLinks links = withRequiredAuth(false);
-        links.protectedMode(isProtected);
+        links = links.protectedMode(isProtected);
         Channel plaintext = new EmbeddedChannel() {
             @Override
             protected SocketAddress localAddress0() {

@@ -16,8 +16,10 @@ import java.util.stream.Collectors;
 /**
  * Recognizes a client that was given the Redis ports of all workers, and must find exactly one master among them. Such a
  * client connects to all at once, from one host and with one library.
+ *
+ * @param others the live workers besides this one
  */
-public final class AddressLists {
+public record AddressLists(PeerQueries peers, Set<ProcessId> others, BiConsumer<Long, Runnable> timer) {
     /** The libraries that take such a list, by the start of their names, and the command with which they ask. */
     private static final Map<String, Bytes> LIBRARIES =
             Map.of("INFO", Bytes.utf8("Glide"), "ROLE", Bytes.utf8("Lettuce"));
@@ -47,16 +49,6 @@ public final class AddressLists {
         }
     }
 
-    private final PeerQueries peers;
-    private final Set<ProcessId> others;
-    private final BiConsumer<Long, Runnable> timer;
-
-    /** @param others the live workers besides this one */
-    AddressLists(PeerQueries peers, Set<ProcessId> others, BiConsumer<Long, Runnable> timer) {
-        this.peers = peers;
-        this.others = others;
-        this.timer = timer;
-    }
 
     static boolean mayHaveList(String command, Connection connection) {
         return LIBRARIES.containsKey(command) && connection.library().startsWith(LIBRARIES.get(command));

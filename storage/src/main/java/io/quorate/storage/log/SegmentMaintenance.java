@@ -3,7 +3,7 @@ package io.quorate.storage.log;
 import java.io.IOException;
 
 /** Recycles released segments and preallocates the next one, off the writer thread. */
-final class SegmentMaintenance {
+record SegmentMaintenance(SegmentCatalog catalog, SegmentAllocator allocator, Runnable segmentReady) {
     enum Result {
         /** There may be more work. */
         PROGRESSED,
@@ -12,15 +12,6 @@ final class SegmentMaintenance {
         BLOCKED
     }
 
-    private final SegmentCatalog catalog;
-    private final SegmentAllocator allocator;
-    private final Runnable segmentReady;
-
-    SegmentMaintenance(SegmentCatalog catalog, SegmentAllocator allocator, Runnable segmentReady) {
-        this.catalog = catalog;
-        this.allocator = allocator;
-        this.segmentReady = segmentReady;
-    }
 
     /** Performs one task. Recycling comes first because it may free the space for the next segment. */
     Result step() {

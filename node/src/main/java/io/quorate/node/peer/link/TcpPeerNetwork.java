@@ -34,29 +34,17 @@ import java.util.random.RandomGenerator;
  * <p>All of a node's links run on one event loop, without locks. Delivery is at most once, and ordered without gaps
  * within a connection. Nothing is retransmitted: a lost connection discards its queue, a full queue drops the new
  * message and tells the caller, and the replication protocol recovers from both.
+ *
+ * @param inMemory false to use TCP even between nodes in this {@code Vertx}
  */
-public final class TcpPeerNetwork implements PeerNetwork {
+public record TcpPeerNetwork(Vertx vertx, PeerSettings settings, RandomGenerator random, PeerTls tls, boolean inMemory) implements PeerNetwork {
     /** The addresses bound in this {@code Vertx}, which would otherwise share a port instead of failing. */
     private static final String LISTENING = "quorate.peer.listening";
 
-    private final Vertx vertx;
-    private final PeerSettings settings;
-    private final RandomGenerator random;
-    private final PeerTls tls;
-    private final boolean inMemory;
 
     /** {@code random} adds jitter to reconnects and need not be secure. */
     public TcpPeerNetwork(Vertx vertx, PeerSettings settings, RandomGenerator random, PeerTls tls) {
         this(vertx, settings, random, tls, true);
-    }
-
-    /** With {@code inMemory} false, uses TCP even between nodes in this {@code Vertx}. */
-    TcpPeerNetwork(Vertx vertx, PeerSettings settings, RandomGenerator random, PeerTls tls, boolean inMemory) {
-        this.vertx = vertx;
-        this.settings = settings;
-        this.random = random;
-        this.tls = tls;
-        this.inMemory = inMemory;
     }
 
     @Override

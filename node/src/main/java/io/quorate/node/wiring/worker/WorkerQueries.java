@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** What a node asks of its worker during the start. Each call blocks for a limited time, and copes with a worker that has stopped. */
-public final class WorkerQueries {
+public record WorkerQueries(List<Supervisor<WorkerNode>> loops) {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration PARAMETERS_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LOADER_TIMEOUT = Duration.ofSeconds(60);
@@ -26,11 +26,6 @@ public final class WorkerQueries {
 
     private static final String NO_ANSWER = "the worker has not answered";
 
-    private final List<Supervisor<WorkerNode>> loops;
-
-    WorkerQueries(List<Supervisor<WorkerNode>> loops) {
-        this.loops = loops;
-    }
 
     /** Runs the question on the first event loop. */
     private <T> T ask(Duration timeout, T fallback, BiConsumer<WorkerNode, CompletableFuture<T>> question) {

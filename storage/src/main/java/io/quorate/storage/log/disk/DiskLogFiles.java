@@ -18,19 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The log directory on a real file system. */
-public final class DiskLogFiles implements LogFiles {
-    private final Path directory;
-    private final FileStore store;
-    private final Optional<OpenOption> direct;
-    private final boolean synchronousWrites;
-
-    private DiskLogFiles(Path directory, FileStore store, Optional<OpenOption> direct, boolean synchronousWrites) {
-        this.directory = directory;
-        this.store = store;
-        this.direct = direct;
-        this.synchronousWrites = synchronousWrites;
-    }
-
+public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption> direct, boolean synchronousWrites) implements LogFiles {
     /** Creates the directory if necessary and probes it for direct I/O. */
     public static DiskLogFiles in(Path directory, DirectWrites writes) throws IOException {
         return in(directory, writes, System.getProperty("os.name"));

@@ -15,23 +15,12 @@ import org.rocksdb.WriteBufferManager;
  *
  * <p>Thread-safe. Each store holds its own native references, so the order of closing does not matter.
  */
-public final class RocksMemory implements AutoCloseable {
+public record RocksMemory(RocksSettings settings, LRUCache cache, WriteBufferManager writeBuffers, RecordCache records) implements AutoCloseable {
     private static final int CACHE_SHARD_BITS = 2;
 
     /** The share of the cache in which data blocks do not evict indexes and filters. */
     private static final double INDEX_CACHE_SHARE = 0.5;
 
-    private final RocksSettings settings;
-    private final LRUCache cache;
-    private final WriteBufferManager writeBuffers;
-    private final RecordCache records;
-
-    private RocksMemory(RocksSettings settings) {
-        this.settings = settings;
-        this.cache = new LRUCache(settings.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_CACHE_SHARE);
-        this.writeBuffers = new WriteBufferManager(settings.writeBufferBytes(), cache);
-        this.records = new RecordCache(settings.recordCacheBytes());
-    }
 
     /** Loads the native library, and fails if it cannot. The memory itself is allocated on demand. */
     public static RocksMemory allocate(RocksSettings settings) throws StoreOpenException {
@@ -44,23 +33,9 @@ public final class RocksMemory implements AutoCloseable {
         BackgroundThreads.startNative(
                 BackgroundThreads.named("compaction"),
                 () -> Env.getDefault().setBackgroundThreads(compactions, Priority.LOW));
-        return new RocksMemory(settings);
-    }
-
-    public RocksSettings settings() {
-        return settings;
-    }
-
-    public RecordCache records() {
-        return records;
-    }
-
-    public LRUCache cache() {
-        return cache;
-    }
-
-    public WriteBufferManager writeBuffers() {
-        return writeBuffers;
+        var cache = new LRUCache(settings.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_CACHE_SHARE);
+var writeBuffers = new WriteBufferManager(settings.writeBufferBytes(), cache);
+return new RocksMemory(settings, cache, writeBuffers, new RecordCache(settings.recordCacheBytes()));
     }
 
     @Override
