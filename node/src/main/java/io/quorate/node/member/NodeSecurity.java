@@ -148,10 +148,6 @@ record NodeSecurity(
     Optional<NodeTls> tls(String id) throws StartupException {
         boolean clientsNeedTls =
                 config.security().requiresTls() || config.security().requiresAuth();
-        try {
-            return hasIdentity() ? Optional.of(NodeTls.ofNode(id, secret, files, clientsNeedTls)) : Optional.empty();
-        } catch (InvalidCertificateException unusable) {
-            throw new StartupException(String.valueOf(unusable.getMessage()), unusable);
-        }
+        return hasIdentity() ? Optional.of(NodeTls.ofNode(id, secret, files, clientsNeedTls)) : Optional.empty();
     }
 }

@@ -1,11 +1,13 @@
 package io.quorate.node.metadata;
 
+import java.util.Optional;
+import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.IoErrors;
 import java.net.BindException;
 import java.util.stream.Stream;
 
 /** The metadata log cannot be opened, or the controller is not a member. The message is one line for the operator. */
-public final class MetadataLogException extends Exception {
+public final class MetadataLogException extends StartupException {
     public MetadataLogException(String message) {
         super(message);
     }
@@ -16,23 +18,14 @@ public final class MetadataLogException extends Exception {
 
     /** Translates a startup failure into a message for the operator. */
     public static MetadataLogException because(Exception failure, MetadataLogSettings settings) {
-        return causes(failure)
-                .filter(BindException.class::isInstance)
-                .findFirst()
-                .map(bindError -> portInUse(bindError, failure, settings))
-                .orElseGet(() -> unreadable(failure, settings));
-    }
-
-    private static MetadataLogException portInUse(
-            Throwable bindError, Exception failure, MetadataLogSettings settings) {
-        String address = settings.bindHost() + ":" + settings.self().port();
+        Optional<Throwable> bindError = causes(failure).filter(BindException.class::isInstance).findFirst();
+if (bindError.isPresent()) {
+String address = settings.bindHost() + ":" + settings.self().port();
         return new MetadataLogException(
-                "Controller " + settings.controllerId() + " cannot listen on " + address + " (" + bindError.getMessage()
+                "Controller " + settings.controllerId() + " cannot listen on " + address + " (" + bindError.get().getMessage()
                         + "). Stop the process that uses the port, or choose another address.",
                 failure);
     }
-
-    private static MetadataLogException unreadable(Exception failure, MetadataLogSettings settings) {
         Throwable root = causes(failure).reduce((outer, inner) -> inner).orElse(failure);
         String reason = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
         String advice = IoErrors.isEnvironmental(root)

@@ -55,14 +55,10 @@ public record SecureLinks(Optional<NodeTls> nodeTls, boolean isProtected) implem
                                     ? ", or set CONTROLLER to an http address."
                                     : ". If TLS is no longer required, remove " + required + "."));
         }
-        try {
-            if (nodeTls.isPresent()) {
-                nodeTls.get().join(self, required, strict);
-            }
-            return new SecureLinks(nodeTls, false);
-        } catch (InvalidCertificateException error) {
-            throw new StartupException(String.valueOf(error.getMessage()), error);
-        }
+        if (nodeTls.isPresent()) {
+nodeTls.get().join(self, required, strict);
+}
+return new SecureLinks(nodeTls, false);
     }
 
     /** Like {@link #of}, for a node with REQUIRE_AUTH. See {@link NodeTls#neverDowngrade}. */

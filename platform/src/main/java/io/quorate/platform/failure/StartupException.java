@@ -1,7 +1,7 @@
 package io.quorate.platform.failure;
 
 /** A node cannot start or must stop. The message is one line that tells the operator what to change. */
-public final class StartupException extends CommandFailedException {
+public class StartupException extends CommandFailedException {
     public StartupException(String line) {
         super(line);
     }

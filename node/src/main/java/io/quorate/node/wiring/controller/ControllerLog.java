@@ -65,7 +65,7 @@ final class ControllerLog {
                     "Cannot reset " + directory + " after the node has lost its vote (" + e
                             + "). Fix the cause, and start it again.",
                     e);
-        } catch (MetadataLogException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
     }

@@ -84,8 +84,6 @@ public record GroupRecovery(
                     copied.isPresent() ? 0 : survivor.index(),
                     List.copyOf(state.workers().keySet()),
                     aside);
-        } catch (MetadataLogException rejected) {
-            throw new StartupException(String.valueOf(rejected.getMessage()), rejected);
         } catch (IOException | MalformedException failed) {
             throw new StartupException(
                     "Cannot recover the controller in " + dataDir + " (" + failed
