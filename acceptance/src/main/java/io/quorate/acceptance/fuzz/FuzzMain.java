@@ -116,7 +116,7 @@ public final class FuzzMain extends ToolCommand {
         }
         try {
             Settings settings = Settings.of(Role.CLUSTER, Map.of(), Map.of("PARTITIONS", "16"), PropertiesFile.NONE);
-            var request = new ClusterRequest(Optional.of(1), Optional.of(WORKERS), Optional.of(port), settings);
+            var request = new ClusterRequest(Optional.of(1), Optional.of(WORKERS), Optional.of(port), settings, false);
             var cluster = RunningCluster.prepare(
                     new ClusterDirectory(directory), request, false, new RunningCluster.Events() {
                         @Override

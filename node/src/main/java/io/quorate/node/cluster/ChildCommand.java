@@ -1,5 +1,6 @@
 package io.quorate.node.cluster;
 
+import java.io.IOException;
 import io.quorate.node.config.MemoryBudget;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
@@ -68,7 +69,9 @@ public final class ChildCommand {
 
     private static final String AOT_CACHE = "-XX:AOTCache=";
 
-    private ChildCommand() {}
+    private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+
+private ChildCommand() {}
 
     /**
      * Returns the command line for a node.
@@ -84,7 +87,7 @@ public final class ChildCommand {
                 options("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "QUORATE_JAVA_OPTS", "_JAVA_OPTIONS");
         command.addAll(optionalFeatures(extraOptions, Runtime.version().feature(), aotCache()));
         if (role.hasWorker()) {
-            command.addAll(HugePages.options());
+            command.addAll(hugePages());
             command.addAll(LIMITED_INLINING);
             if (!extraOptions.contains(C1_ONLY)) {
                 command.addAll(EAGER_COMPILATION);
@@ -125,6 +128,20 @@ public final class ChildCommand {
     private static long workerHeapBytes(Map<Setting, String> flags, int workers) {
         return MemoryBudget.heapOfProcess(
                 workers, Optional.ofNullable(flags.get(Setting.MEMORY)).map(SettingType::bytes));
+    }
+
+/** Huge pages halve the time of garbage collections. The launcher {@code bin/quorate} applies the same rule. */
+    private static List<String> hugePages() {
+try {
+return hugePages(Files.readString(HUGE_PAGES));
+} catch (IOException absent) {
+return List.of();
+}
+    }
+
+    /** The kernel shows the active mode in brackets. Without huge pages, the option makes the JVM print a warning. */
+    static List<String> hugePages(String setting) {
+return setting.contains("[always]") || setting.contains("[madvise]") ? List.of("-XX:+UseTransparentHugePages") : List.of();
     }
 
     /** Returns the options for the collector and the AOT cache, except those with which the JVM would not start. */

@@ -29,7 +29,6 @@ final class ChildNode implements Service {
     private final Consumer<String> onExit;
     private @Nullable NodeProcess process;
     private @Nullable Process child;
-    private @Nullable CompletableFuture<Void> exit;
     private volatile boolean stopping;
 
     ChildNode(ClusterPlan cluster, NodeFiles directory, Consumer<String> onExit) {
@@ -67,7 +66,7 @@ final class ChildNode implements Service {
             throw new StartupException(id() + " is not accepting connections after " + START_TIMEOUT.toSeconds()
                     + " s. See " + directory.log() + ".");
         }
-        running.handle().ifPresent(handle -> exit = handle.onExit().thenRun(() -> onExit(running)));
+        var _ = running.handle().map(handle -> handle.onExit().thenRun(() -> onExit(running)));
     }
 
     private NodeProcess spawn() throws StartupException {

@@ -30,12 +30,6 @@ public record ClusterRequest(
     private static final int DEFAULT_WORKERS = 4;
     private static final Set<Setting> FIXED_AT_CREATION = Set.of(Setting.PARTITIONS, Setting.STORAGE);
 
-    /** Requests a cluster without authentication or TLS. */
-    public ClusterRequest(
-            Optional<Integer> controllers, Optional<Integer> workers, Optional<Integer> port, Settings settings) {
-        this(controllers, workers, port, settings, false);
-    }
-
     /** Returns the plan of a new cluster. */
     ClusterPlan create() throws CommandFailedException {
         return validated(new ClusterPlan(

@@ -1,5 +1,6 @@
 package io.quorate.node.cluster;
 
+import io.quorate.platform.files.Closing;
 import io.quorate.platform.failure.CommandFailedException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -129,11 +130,7 @@ final class ControlPort implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        try {
-            server.close();
-        } catch (IOException e) {
-            org.slf4j.LoggerFactory.getLogger(ControlPort.class).debug("Could not close the control port", e);
-        }
+public void close() {
+Closing.quietly(server);
     }
 }

@@ -16,7 +16,6 @@ public final class NodeTraining {
     private static final int PORT_OFFSET = 10;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final long POLL_MILLIS = 100;
     private static final String REPLIES = "+OK\r\n+OK\r\n";
 
     private NodeTraining() {}
@@ -43,13 +42,7 @@ public final class NodeTraining {
             "--requirepass", password
         };
         Thread node = Thread.ofPlatform().daemon().start(() -> redisServer.accept(arguments));
-        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-        while (!writes(redisPort, password)) {
-            if (!node.isAlive() || System.nanoTime() - deadlineNanos > 0 || !Pause.millis(POLL_MILLIS)) {
-                return false;
-            }
-        }
-        return true;
+        return Signals.await(() -> !node.isAlive() || writes(redisPort, password), TIMEOUT) && node.isAlive();
     }
 
     private static boolean writes(int port, String password) {

@@ -10,7 +10,8 @@ package io.quorate.node.peer;
  * @param maxBackoffMillis the maximum reconnect delay
  * @param tickMillis the interval between keepalive checks
  * @param pingAfterTicks ticks without sending after which a ping is sent
- * @param silentAfterTicks the read timeout: ticks without receiving after which the connection is closed
+ * @param silentAfterTicks the read timeout: ticks without receiving after which the connection is closed. It is at
+ *     least {@code pingAfterTicks + 2}, because a ping may be one tick late, and the receiver checks once per tick
  * @param handshakeTicks the handshake timeout
  * @param maxQueuedBytes the send queue limit of a connection, above which messages are dropped
  */
@@ -29,19 +30,6 @@ public record PeerSettings(
     private static final int PING_AFTER_TICKS = 1;
     private static final int READ_TIMEOUT_TICKS = 3;
     private static final int HANDSHAKE_TICKS = 2;
-
-    public PeerSettings {
-        if (tickMillis <= 0 || pingAfterTicks <= 0 || handshakeTicks <= 0) {
-            throw new IllegalArgumentException("Peer link timeouts must be positive");
-        }
-        if (minBackoffMillis <= 0 || maxBackoffMillis < minBackoffMillis) {
-            throw new IllegalArgumentException("The backoff limits must satisfy 0 < min <= max");
-        }
-        // A ping may be sent one tick late, and the receiver checks only once per tick.
-        if (silentAfterTicks < pingAfterTicks + 2) {
-            throw new IllegalArgumentException("silentAfterTicks must be at least pingAfterTicks + 2");
-        }
-    }
 
     /** The defaults: ping after 2 to 4 s without sending, disconnect after 6 to 8 s without receiving. */
     public static PeerSettings standard() {

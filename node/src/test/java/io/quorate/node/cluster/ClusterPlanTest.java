@@ -49,7 +49,7 @@ class ClusterPlanTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(port),
-                        request(1, 2, Map.of()).settings())
+                        request(1, 2, Map.of()).settings(), false)
                 .reopen(created, directory);
         assertThat(plan.config("w2", directory).worker().redisPorts().numbers())
                 .containsEntry(Setting.REDIS_PORT, redis)
@@ -147,7 +147,7 @@ class ClusterPlanTest {
     void immutableOptionsCannotChange(int controllers, String variable, String value, String named) throws Exception {
         ClusterPlan existing = request(1, 4, Map.of()).create().asCreated();
         ClusterRequest other = new ClusterRequest(
-                Optional.of(controllers), Optional.empty(), Optional.empty(), settings(Map.of(variable, value)));
+                Optional.of(controllers), Optional.empty(), Optional.empty(), settings(Map.of(variable, value)), false);
 
         assertThatThrownBy(() -> other.reopen(existing, directory))
                 .isInstanceOf(CommandFailedException.class)
@@ -158,9 +158,9 @@ class ClusterPlanTest {
     void changedPortsAreStored() throws Exception {
         ClusterPlan existing = request(3, 4, Map.of()).create().asCreated();
         ClusterRequest moved =
-                new ClusterRequest(Optional.empty(), Optional.empty(), Optional.of(9500), settings(Map.of()));
+                new ClusterRequest(Optional.empty(), Optional.empty(), Optional.of(9500), settings(Map.of()), false);
         ClusterRequest same =
-                new ClusterRequest(Optional.empty(), Optional.empty(), Optional.empty(), settings(Map.of()));
+                new ClusterRequest(Optional.empty(), Optional.empty(), Optional.empty(), settings(Map.of()), false);
 
         assertThat(same.reopen(moved.reopen(existing, directory), directory).port())
                 .isEqualTo(9500);
@@ -170,9 +170,9 @@ class ClusterPlanTest {
     void aChangedWorkerCountIsStored() throws Exception {
         ClusterPlan existing = request(1, 4, Map.of()).create().asCreated();
         ClusterRequest more =
-                new ClusterRequest(Optional.empty(), Optional.of(6), Optional.empty(), settings(Map.of()));
+                new ClusterRequest(Optional.empty(), Optional.of(6), Optional.empty(), settings(Map.of()), false);
         ClusterRequest same =
-                new ClusterRequest(Optional.empty(), Optional.empty(), Optional.empty(), settings(Map.of()));
+                new ClusterRequest(Optional.empty(), Optional.empty(), Optional.empty(), settings(Map.of()), false);
 
         assertThat(same.reopen(more.reopen(existing, directory), directory).workers())
                 .isEqualTo(6);
@@ -219,7 +219,7 @@ class ClusterPlanTest {
     private static ClusterRequest request(int controllers, int workers, Map<String, String> environment)
             throws Exception {
         return new ClusterRequest(
-                Optional.of(controllers), Optional.of(workers), Optional.empty(), settings(environment));
+                Optional.of(controllers), Optional.of(workers), Optional.empty(), settings(environment), false);
     }
 
     private static Settings settings(Map<String, String> environment) throws Exception {

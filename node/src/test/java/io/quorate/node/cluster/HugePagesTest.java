@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 class HugePagesTest {
     @Test
     void areEnabledOnlyIfTheKernelSupportsThem() {
-        assertThat(HugePages.options("always [madvise] never\n")).containsExactly("-XX:+UseTransparentHugePages");
-        assertThat(HugePages.options("[always] madvise never\n")).containsExactly("-XX:+UseTransparentHugePages");
-        assertThat(HugePages.options("always madvise [never]\n")).isEmpty();
+        assertThat(ChildCommand.hugePages("always [madvise] never\n")).containsExactly("-XX:+UseTransparentHugePages");
+        assertThat(ChildCommand.hugePages("[always] madvise never\n")).containsExactly("-XX:+UseTransparentHugePages");
+        assertThat(ChildCommand.hugePages("always madvise [never]\n")).isEmpty();
     }
 }

@@ -19,7 +19,7 @@ class PortChangeTest {
 
     private static ClusterRequest request(int port) throws Exception {
         Settings settings = Settings.of(Role.CLUSTER, Map.of(), Map.of(), PropertiesFile.NONE);
-        return new ClusterRequest(Optional.empty(), Optional.empty(), Optional.of(port), settings);
+        return new ClusterRequest(Optional.empty(), Optional.empty(), Optional.of(port), settings, false);
     }
 
     @Test

@@ -77,7 +77,7 @@ class RunningClusterTest {
     private RunningCluster start(ClusterDirectory directory, Optional<Integer> port, Map<String, String> environment)
             throws Exception {
         Settings settings = Settings.of(Role.CLUSTER, Map.of(), environment, PropertiesFile.NONE);
-        ClusterRequest request = new ClusterRequest(Optional.empty(), Optional.of(3), port, settings);
+        ClusterRequest request = new ClusterRequest(Optional.empty(), Optional.of(3), port, settings, false);
         RunningCluster.Events events = new RunningCluster.Events() {
             @Override
             public void nodeExited(String id, String line) {

@@ -167,11 +167,7 @@ public final class Archive {
         return names(LABELS).stream()
                 .findFirst()
                 .map(name -> UUID.fromString(name.substring(LABELS.length() + 1)))
-                .orElseThrow(this::noBackup);
-    }
-
-    BackupException noBackup() {
-        return new BackupException("there is no backup in " + target);
+                .orElseThrow(() -> new BackupException("there is no backup in " + target));
     }
 
     /** The layout of a label. The cluster's UUID is the name of the file. */

@@ -1,5 +1,6 @@
 package io.quorate.storage.backup;
 
+import io.quorate.platform.files.DurableFiles;
 import io.quorate.api.Bytes;
 import io.quorate.platform.files.Directories;
 import java.io.IOException;
@@ -23,8 +24,6 @@ import java.util.stream.Stream;
  * @param durable whether {@link #put} syncs the file before it returns
  */
 record DirectoryStorage(Path root, boolean durable) implements Storage {
-    /** The suffix of a file that is being written, or whose writer was killed. */
-    private static final String TEMPORARY_SUFFIX = ".new";
 
     /** The nodes that write to one target may run under different accounts of one group. */
     private static final FileAttribute<?> OWNER_AND_GROUP = Directories.permissions("rwxrwx---");
@@ -45,7 +44,7 @@ record DirectoryStorage(Path root, boolean durable) implements Storage {
     public void put(String name, Bytes content) {
         Path file = root.resolve(name);
         Path temporary =
-                root.resolve(name + "." + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + TEMPORARY_SUFFIX);
+                root.resolve(name + "." + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + DurableFiles.TEMPORARY_SUFFIX);
         try {
             try {
                 write(temporary, content.asBuffer());
@@ -92,10 +91,8 @@ record DirectoryStorage(Path root, boolean durable) implements Storage {
 
     @Override
     public List<String> list(String directory) {
-        try (Stream<Path> files = Files.list(root.resolve(directory))) {
-            return files.map(file -> directory + "/" + file.getFileName())
-                    .sorted()
-                    .toList();
+        try {
+return DurableFiles.names(root.resolve(directory)).stream().map(name -> directory + "/" + name).toList();
         } catch (NoSuchFileException absent) {
             return List.of();
         } catch (IOException e) {

@@ -91,7 +91,7 @@ class RestoreDrillTest implements RunningCluster.Events {
         Settings settings = Settings.of(Role.CLUSTER, Map.of(), variables, PropertiesFile.NONE);
         RunningCluster cluster = RunningCluster.prepare(
                 new ClusterDirectory(root.resolve("source")),
-                new ClusterRequest(Optional.of(1), Optional.of(1), Optional.of(PORT), settings),
+                new ClusterRequest(Optional.of(1), Optional.of(1), Optional.of(PORT), settings, false),
                 false,
                 this);
         cluster.start();
