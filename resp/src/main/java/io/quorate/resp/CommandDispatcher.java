@@ -302,14 +302,11 @@ final class CommandDispatcher {
             blocked.add(command, blocking.get().type() == CollectionType.STREAM ? null : arguments);
         } else if (isCovered) {
             Deliveries.Delivery delivery = deliveries.begin(client.database(), false);
-            pipeline.queues
-                    .add(delivery.wrap(call), reply -> command.accept(delivery.replied(pipeline.limited(reply))));
+            pipeline.queues.add(
+                    delivery.wrap(call), reply -> command.accept(delivery.replied(pipeline.limited(reply))));
         } else if (spec.name().equals(CopyCommandsV1.READ_ONLY)) {
-            pipeline.queues
-                    .add(
-                            call,
-                            reply -> command.accept(MigrationCommands.numbered(
-                                    reply, client.settings.numbering())));
+            pipeline.queues.add(
+                    call, reply -> command.accept(MigrationCommands.numbered(reply, client.settings.numbering())));
         } else if (KeyCalls.isLarge(arguments)) {
             pipeline.runAlone(command, callback -> pipeline.queues.add(call, callback));
         } else {
@@ -339,7 +336,7 @@ final class CommandDispatcher {
         if (isExclusive) {
             pipeline.runAlone(command, work);
         } else {
-            work.start(Pipeline.once(command));
+            work.start(GatewayClient.once(command));
         }
     }
 

@@ -210,8 +210,7 @@ final class KeyCalls {
                     ? command.arguments().at(1)
                     : channel;
         }
-        if (found.size() > 1
-                && (!client.database().isSharded() || client.settings.strictMultikey())) {
+        if (found.size() > 1 && (!client.database().isSharded() || client.settings.strictMultikey())) {
             throw new CommandException(Errors.CROSS_SLOT);
         }
         for (Prepared.Keyed command : commands) {

@@ -9,6 +9,7 @@ import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.resp.client.ClientState;
 import io.quorate.resp.client.Prepared.Work;
+import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.PartitionQueues;
 import io.quorate.resp.execution.RedisLimits;
 import io.quorate.resp.execution.Spares;
@@ -16,10 +17,7 @@ import io.quorate.resp.pubsub.Subscriptions;
 import io.quorate.resp.pubsub.Tracker;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +54,7 @@ final class Pipeline {
 
     /** Calls that are added here start with the next {@link #advance}, so that a pipeline's commands are batched. */
     final PartitionQueues queues;
+
     private final Deque<PendingCommand> pending = new ArrayDeque<>();
 
     /** The last exclusive command, until it has its reply. */
@@ -210,7 +209,8 @@ final class Pipeline {
         }
         Work work = command.work;
         command.work = null;
-        work.start(once(command).andThen(_ -> advance()));
+        // A second reply must not reach the client for whom the command was reused.
+        work.start(GatewayClient.once(command).andThen(_ -> advance()));
         return true;
     }
 
@@ -228,9 +228,8 @@ final class Pipeline {
                         nanos);
         client.registry.stats().record(spec == null ? null : command.name, command.arguments != null, reply, nanos);
         if (spec != null && command.arguments != null) {
-            client.registry
-                    .slowLog
-                    .record(client.remote, client.name, command.database, spec, command.arguments, nanos);
+            client.registry.slowLog.record(
+                    client.remote, client.name, command.database, spec, command.arguments, nanos);
         }
         long bytes = Reply.memoryBytes(reply);
         command.pipeline = null;
@@ -238,12 +237,6 @@ final class Pipeline {
         command.reply = bytes > maxReplyBytes ? REPLY_TOO_LARGE : reply;
         command.replyBytes = bytes > maxReplyBytes ? 0 : bytes;
         heldBytes += command.replyBytes;
-    }
-
-    /** Returns a callback for {@link Work}. A second reply must not reach the client for whom the command was reused. */
-    static Consumer<Reply> once(PendingCommand command) {
-        AtomicReference<@Nullable PendingCommand> waiting = new AtomicReference<>(command);
-        return reply -> Optional.ofNullable(waiting.getAndSet(null)).ifPresent(first -> first.accept(reply));
     }
 
     /** Returns what the client will get for a reply. */

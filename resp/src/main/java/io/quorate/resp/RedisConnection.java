@@ -246,9 +246,7 @@ final class RedisConnection
 
     @Override
     public boolean awaitsLargeRequest() {
-        return pipeline.bytes() > shared.limits().waitingBytes()
-                && !out.isWriting()
-                && !client.blocking.isBlocked();
+        return pipeline.bytes() > shared.limits().waitingBytes() && !out.isWriting() && !client.blocking.isBlocked();
     }
 
     /** Many clients send a whole pipeline before they read a reply, so replies may pile up while there is memory. */

@@ -36,7 +36,6 @@ public record ServerCalls(SubscriptionCounts counts, Supplier<ClusterMap> map, S
     /** The work for each command of the table that COMMAND looks at, and for each topic that PUBSUB does. */
     private static final int ITEM_WORK = 20;
 
-
     /** Returns empty for an unknown command. */
     public Optional<ServerReply> serve(Arguments command, Permissions permissions) {
         return CommandTable.find(command.at(0)).map(spec -> {

@@ -32,7 +32,6 @@ record Transactions(ClientState client, KeyCalls calls, PartitionQueues queues) 
     /** The commands of a longer transaction are assigned to partitions over several event loop iterations. */
     private static final int MAX_UNSLICED_COMMANDS = 16_384;
 
-
     Reply begin() {
         if (client.transaction().isPresent()) {
             return Errors.failure("ERR MULTI calls can not be nested");
@@ -92,9 +91,8 @@ record Transactions(ClientState client, KeyCalls calls, PartitionQueues queues) 
             }
             for (int key = 0; key < keys.size(); key++) {
                 long term = ((Reply.Int) numbers.get(2 * key)).number();
-                watched.revisions
-                        .putIfAbsent(
-                                keys.get(key), new Revision(term, ((Reply.Int) numbers.get(2 * key + 1)).number()));
+                watched.revisions.putIfAbsent(
+                        keys.get(key), new Revision(term, ((Reply.Int) numbers.get(2 * key + 1)).number()));
             }
             callback.accept(Reply.OK);
         });

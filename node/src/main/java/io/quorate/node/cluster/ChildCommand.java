@@ -1,11 +1,11 @@
 package io.quorate.node.cluster;
 
-import java.io.IOException;
 import io.quorate.node.config.MemoryBudget;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.SettingType;
 import java.io.File;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ public final class ChildCommand {
 
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
-private ChildCommand() {}
+    private ChildCommand() {}
 
     /**
      * Returns the command line for a node.
@@ -130,18 +130,20 @@ private ChildCommand() {}
                 workers, Optional.ofNullable(flags.get(Setting.MEMORY)).map(SettingType::bytes));
     }
 
-/** Huge pages halve the time of garbage collections. The launcher {@code bin/quorate} applies the same rule. */
+    /** Huge pages halve the time of garbage collections. The launcher {@code bin/quorate} applies the same rule. */
     private static List<String> hugePages() {
-try {
-return hugePages(Files.readString(HUGE_PAGES));
-} catch (IOException absent) {
-return List.of();
-}
+        try {
+            return hugePages(Files.readString(HUGE_PAGES));
+        } catch (IOException absent) {
+            return List.of();
+        }
     }
 
     /** The kernel shows the active mode in brackets. Without huge pages, the option makes the JVM print a warning. */
     static List<String> hugePages(String setting) {
-return setting.contains("[always]") || setting.contains("[madvise]") ? List.of("-XX:+UseTransparentHugePages") : List.of();
+        return setting.contains("[always]") || setting.contains("[madvise]")
+                ? List.of("-XX:+UseTransparentHugePages")
+                : List.of();
     }
 
     /** Returns the options for the collector and the AOT cache, except those with which the JVM would not start. */

@@ -19,7 +19,6 @@ public record ClusterControl(ClusterDirectory directory) {
     private static final Duration DOWN_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-
     static CommandFailedException noSuchNode(String id, ClusterPlan plan) {
         return CommandFailedException.usage("Node '" + id + "' does not exist. The nodes of this cluster are "
                 + String.join(", ", plan.ids()) + ".");

@@ -26,9 +26,8 @@ public record ClusterDirectory(Path root) {
     private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
-
-public ClusterDirectory {
- root = root.toAbsolutePath().normalize();
+    public ClusterDirectory {
+        root = root.toAbsolutePath().normalize();
     }
 
     public NodeFiles node(String id) {

@@ -1,7 +1,7 @@
 package io.quorate.node.cluster;
 
-import io.quorate.platform.files.Closing;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.platform.files.Closing;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -130,7 +130,7 @@ final class ControlPort implements AutoCloseable {
     }
 
     @Override
-public void close() {
-Closing.quietly(server);
+    public void close() {
+        Closing.quietly(server);
     }
 }

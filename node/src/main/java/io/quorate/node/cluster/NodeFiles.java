@@ -15,7 +15,6 @@ import tools.jackson.databind.json.JsonMapper;
 public record NodeFiles(Path root, String id) {
     private static final int TAIL_BYTES = 8_192;
 
-
     public Path data() {
         return root.resolve("data");
     }

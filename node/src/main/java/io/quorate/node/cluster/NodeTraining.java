@@ -1,6 +1,5 @@
 package io.quorate.node.cluster;
 
-import io.quorate.platform.threads.Pause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -55,10 +55,8 @@ public final class MemberStart {
         this.onFailure = onFailure;
         this.snapshots = NodeSnapshots.attach(loops.first(), directory.snapshot());
         snapshots.changeSavePoints(node.config().member().savePoints());
-        loops.telemetry
-                .snapshots(
-                        () -> snapshots.status().lastSave(),
-                        () -> snapshots.status().failures());
+        loops.telemetry.snapshots(
+                () -> snapshots.status().lastSave(), () -> snapshots.status().failures());
     }
 
     public void beforeRoles() {

@@ -1,9 +1,9 @@
 package io.quorate.node.metadata;
 
-import java.util.Optional;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.IoErrors;
 import java.net.BindException;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The metadata log cannot be opened, or the controller is not a member. The message is one line for the operator. */
@@ -18,14 +18,16 @@ public final class MetadataLogException extends StartupException {
 
     /** Translates a startup failure into a message for the operator. */
     public static MetadataLogException because(Exception failure, MetadataLogSettings settings) {
-        Optional<Throwable> bindError = causes(failure).filter(BindException.class::isInstance).findFirst();
-if (bindError.isPresent()) {
-String address = settings.bindHost() + ":" + settings.self().port();
-        return new MetadataLogException(
-                "Controller " + settings.controllerId() + " cannot listen on " + address + " (" + bindError.get().getMessage()
-                        + "). Stop the process that uses the port, or choose another address.",
-                failure);
-    }
+        Optional<Throwable> bindError =
+                causes(failure).filter(BindException.class::isInstance).findFirst();
+        if (bindError.isPresent()) {
+            String address = settings.bindHost() + ":" + settings.self().port();
+            return new MetadataLogException(
+                    "Controller " + settings.controllerId() + " cannot listen on " + address + " ("
+                            + bindError.get().getMessage()
+                            + "). Stop the process that uses the port, or choose another address.",
+                    failure);
+        }
         Throwable root = causes(failure).reduce((outer, inner) -> inner).orElse(failure);
         String reason = String.valueOf(root.getMessage()).lines().findFirst().orElse("");
         String advice = IoErrors.isEnvironmental(root)

@@ -61,6 +61,7 @@ public final class RedisConf {
 
     /** The lines of users and roles. */
     final List<Line> users = new ArrayList<>();
+
     final List<Line> renames = new ArrayList<>();
     private final Set<String> ignored = new LinkedHashSet<>();
     private final Path workingDirectory;

@@ -57,7 +57,6 @@ public record SnapshotFile(RedisFiles files, DataDirectory directory, NodeState 
         }
     }
 
-
     public Path path() {
         return files.snapshot();
     }

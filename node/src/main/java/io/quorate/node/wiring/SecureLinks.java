@@ -14,7 +14,6 @@ import io.quorate.http.outgoing.Dialer;
 import io.quorate.node.metadata.GroupTls;
 import io.quorate.node.peer.PeerTls;
 import io.quorate.platform.failure.StartupException;
-import io.quorate.platform.tls.InvalidCertificateException;
 import io.quorate.platform.tls.NodeTls;
 import io.quorate.platform.tls.Subject;
 import io.quorate.platform.tls.Subject.Kind;
@@ -56,9 +55,9 @@ public record SecureLinks(Optional<NodeTls> nodeTls, boolean isProtected) implem
                                     : ". If TLS is no longer required, remove " + required + "."));
         }
         if (nodeTls.isPresent()) {
-nodeTls.get().join(self, required, strict);
-}
-return new SecureLinks(nodeTls, false);
+            nodeTls.get().join(self, required, strict);
+        }
+        return new SecureLinks(nodeTls, false);
     }
 
     /** Like {@link #of}, for a node with REQUIRE_AUTH. See {@link NodeTls#neverDowngrade}. */
@@ -88,7 +87,7 @@ return new SecureLinks(nodeTls, false);
         return pipeline -> nodeTls.orElseThrow().addTlsDetector(pipeline, REDIS_REJECTION, allowsPlaintext);
     }
 
-/** Returns the links with PROTECTED_MODE, with which a node on another machine needs a certificate. */
+    /** Returns the links with PROTECTED_MODE, with which a node on another machine needs a certificate. */
     public SecureLinks protectedMode(boolean isOn) {
         return new SecureLinks(nodeTls, isOn);
     }

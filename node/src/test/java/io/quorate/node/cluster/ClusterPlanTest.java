@@ -49,7 +49,8 @@ class ClusterPlanTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(port),
-                        request(1, 2, Map.of()).settings(), false)
+                        request(1, 2, Map.of()).settings(),
+                        false)
                 .reopen(created, directory);
         assertThat(plan.config("w2", directory).worker().redisPorts().numbers())
                 .containsEntry(Setting.REDIS_PORT, redis)

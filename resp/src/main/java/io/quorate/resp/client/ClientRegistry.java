@@ -49,6 +49,7 @@ public final class ClientRegistry {
 
     /** Runs tasks on this registry's event loop. Thread-safe. */
     public final Executor loop;
+
     private final long idsAbove;
     private long opened;
     private CommandStats stats = new CommandStats();

@@ -38,6 +38,7 @@ public final class ClientState {
 
     /** The client's address and port. */
     public final String remote;
+
     private final String local;
     public final ClientRegistry registry;
     public final GatewayClient gateway;

@@ -88,11 +88,10 @@ final class AuthCommands {
         };
         return new Prepared.Authentication(
                 protocol,
-                callback -> client.gateway
-                        .<AuthResult>retrying(
-                                (_, done) -> settings.access().authenticate(credentials, client.address(), done),
-                                AuthResult.Busy.class::isInstance,
-                                result -> callback.accept(reply.apply(result))));
+                callback -> client.gateway.<AuthResult>retrying(
+                        (_, done) -> settings.access().authenticate(credentials, client.address(), done),
+                        AuthResult.Busy.class::isInstance,
+                        result -> callback.accept(reply.apply(result))));
     }
 
     private static String text(Bytes given) {
@@ -137,8 +136,7 @@ final class AuthCommands {
     }
 
     private static Optional<AclUser> find(ClientState client, String name) {
-        return AclUser.find(
-                client.settings.access(), client.gateway.service().numbering(), name);
+        return AclUser.find(client.settings.access(), client.gateway.service().numbering(), name);
     }
 
     private static Reply list(ClientState client) throws CommandException {

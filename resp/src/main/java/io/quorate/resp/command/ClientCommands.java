@@ -152,8 +152,7 @@ public final class ClientCommands {
             default -> throw new CommandException("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
         };
         String user = client.user();
-        Function<ClientState, Boolean> unblock =
-                other -> other.user().equals(user) && other.blocking.unblock(reply);
+        Function<ClientState, Boolean> unblock = other -> other.user().equals(user) && other.blocking.unblock(reply);
         ClientRegistry registry = client.registry;
         // Only a command that needs no other loop can wait for the EXEC of its transaction.
         return registry.isOnOtherLoop(id)

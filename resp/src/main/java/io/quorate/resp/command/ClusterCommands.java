@@ -72,9 +72,7 @@ public final class ClusterCommands {
         List<Bytes> keys = spec.keys(arguments);
         if (keys.isEmpty()
                 || !client.watched().partitions.isEmpty()
-                || client.transaction()
-                        .filter(open -> !open.commands.isEmpty())
-                        .isPresent()) {
+                || client.transaction().filter(open -> !open.commands.isEmpty()).isPresent()) {
             return Optional.empty();
         }
         int slot = Partitioning.slot(keys.getFirst());

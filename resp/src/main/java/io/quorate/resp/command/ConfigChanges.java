@@ -183,28 +183,23 @@ final class ConfigChanges {
             return;
         }
         ServerOptions.DefaultLimit limit = client.settings.server().defaultLimit();
-        client.gateway
-                .<Optional<String>>retrying(
-                        (_, done) -> limit.change(maxBytes, policy, done), Optional::isPresent, problem -> {
-                            String change = "CONFIG SET"
-                                    + maxBytes.map(bytes -> " " + MAXMEMORY + " " + bytes)
-                                            .orElse("")
-                                    + policy.map(each -> " " + POLICY + " " + each.label())
-                                            .orElse("");
-                            client.settings
-                                    .access()
-                                    .audit(
-                                            "changed",
-                                            client.caller(),
-                                            change,
-                                            problem.isEmpty() ? "applied" : "unknown");
-                            if (problem.isPresent()) {
-                                callback.accept(Errors.failure("TRYAGAIN the limit may not have been changed: "
-                                        + problem.get() + "; repeat the command"));
-                            } else {
-                                changeNotifications(callback);
-                            }
-                        });
+        client.gateway.<Optional<String>>retrying(
+                (_, done) -> limit.change(maxBytes, policy, done), Optional::isPresent, problem -> {
+                    String change = "CONFIG SET"
+                            + maxBytes.map(bytes -> " " + MAXMEMORY + " " + bytes)
+                                    .orElse("")
+                            + policy.map(each -> " " + POLICY + " " + each.label())
+                                    .orElse("");
+                    client.settings
+                            .access()
+                            .audit("changed", client.caller(), change, problem.isEmpty() ? "applied" : "unknown");
+                    if (problem.isPresent()) {
+                        callback.accept(Errors.failure("TRYAGAIN the limit may not have been changed: " + problem.get()
+                                + "; repeat the command"));
+                    } else {
+                        changeNotifications(callback);
+                    }
+                });
     }
 
     private void changeNotifications(Consumer<Reply> callback) {
@@ -220,9 +215,6 @@ final class ConfigChanges {
 
     private void changeProcess() {
         client.settings.server().changed().putAll(ofProcess);
-        client.settings
-                .server()
-                .snapshots()
-                .ifPresent(snapshots -> savePoints.ifPresent(snapshots::changeSavePoints));
+        client.settings.server().snapshots().ifPresent(snapshots -> savePoints.ifPresent(snapshots::changeSavePoints));
     }
 }

@@ -118,13 +118,8 @@ final class ConfigCommand {
         server.snapshots().map(Snapshots::parameters).ifPresent(values::putAll);
         values.put(
                 "bind",
-                isMain && !listeners.bind().isEmpty()
-                        ? String.join(" ", listeners.bind())
-                        : client.settings.host());
-        values.put(
-                "port",
-                Integer.toString(
-                        isMain && !listeners.hasPort() ? 0 : client.settings.port()));
+                isMain && !listeners.bind().isEmpty() ? String.join(" ", listeners.bind()) : client.settings.host());
+        values.put("port", Integer.toString(isMain && !listeners.hasPort() ? 0 : client.settings.port()));
         values.put("tls-port", Integer.toString(listeners.tlsPort().orElse(0)));
         values.put("unixsocket", listeners.socket().map(Path::toString).orElse(""));
         values.put("unixsocketperm", Integer.toOctalString(listeners.socketMode()));

@@ -145,14 +145,13 @@ final class FunctionCommands {
             throws CommandException {
         boolean isRepeated = mayBeRepeated(client)
                 && libraries.programs().stream().map(Program::source).toList().containsAll(sources);
-        return libraries.with(
-                sources, replaces || isRepeated, client.shared().scripts().engine);
+        return libraries.with(sources, replaces || isRepeated, client.shared().scripts().engine);
     }
 
     private static Prepared change(ClientState client, FunctionStore.Edit edit, Reply success) {
         FunctionStore store = client.registry.functions;
-        return new Prepared.Exclusive(callback -> store.change(
-                client.gateway, edit, reply -> callback.accept(reply.equals(Reply.OK) ? success : reply)));
+        return new Prepared.Exclusive(callback ->
+                store.change(client.gateway, edit, reply -> callback.accept(reply.equals(Reply.OK) ? success : reply)));
     }
 
     private static Prepared load(Arguments arguments, ClientState client) throws CommandException {

@@ -129,8 +129,7 @@ final class InfoCommand {
             callback.accept(reply());
             return;
         }
-        countKeys(
-                client, counts -> callback.accept(keyspace(client.settings, counts)), () -> callback.accept(reply()));
+        countKeys(client, counts -> callback.accept(keyspace(client.settings, counts)), () -> callback.accept(reply()));
     }
 
     private static boolean isLoading(ClientState client) {
@@ -162,9 +161,7 @@ final class InfoCommand {
             List<Database> readable = Database.ALL.stream()
                     .filter(database -> permissions.canRead(database.prefix()))
                     .toList();
-            if (!wanted.contains(KEYSPACE)
-                    || readable.isEmpty()
-                    || client.settings.mode() == ServerMode.CLUSTER) {
+            if (!wanted.contains(KEYSPACE) || readable.isEmpty() || client.settings.mode() == ServerMode.CLUSTER) {
                 otherwise.run();
             } else {
                 KeyCount.countEach(gateway, readable, turn, onCounted);

@@ -94,8 +94,8 @@ public final class PubSubCommands {
     private static CommandSpec<Preparation> subscribe(String name, Kind kind, String summary) {
         return row(name, -2, summary, (arguments, client) -> {
             if (client.settings.mode() == ServerMode.SENTINEL) {
-                return new Prepared.Exclusive(callback -> callback.accept(
-                        SentinelEvents.subscribe(client.subscriber, topics(kind, arguments.from(1)))));
+                return new Prepared.Exclusive(callback ->
+                        callback.accept(SentinelEvents.subscribe(client.subscriber, topics(kind, arguments.from(1)))));
             }
             List<Topic> topics = allowed(topics(kind, arguments.from(1)), name, client);
             return new Prepared.Exclusive(callback -> client.shared()

@@ -58,8 +58,7 @@ final class SentinelCommands {
                         "INFO",
                         -1,
                         "Returns the masters.",
-                        client -> new SentinelCommands(client)
-                                .info(client.settings.port())),
+                        client -> new SentinelCommands(client).info(client.settings.port())),
                 ServerCommands.answer(
                         "ROLE", 1, "Returns the master names.", client -> new SentinelCommands(client).role()));
         return Stream.concat(
@@ -84,10 +83,8 @@ final class SentinelCommands {
             return Prepared.ofReply(sentinel(arguments));
         }
         Node master = resolve(arguments);
-        return Prepared.deferredReply(callback -> discovery
-                .offsets
-                .refresh(
-                        () -> callback.accept(Reply.array(discovery.replicas(), replica -> replica(replica, master)))));
+        return Prepared.deferredReply(callback -> discovery.offsets.refresh(
+                () -> callback.accept(Reply.array(discovery.replicas(), replica -> replica(replica, master)))));
     }
 
     private Reply sentinel(Arguments arguments) throws CommandException {

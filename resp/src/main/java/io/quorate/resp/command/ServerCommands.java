@@ -81,10 +81,8 @@ final class ServerCommands {
         Discovery discovery = client.settings.discovery();
         return Prepared.deferredReply(callback -> client.replicaOf(
                 "ROLE",
-                master -> discovery
-                        .offsets
-                        .refresh(() -> callback.accept(
-                                new Replication(discovery, client.settings.mode(), master).role()))));
+                master -> discovery.offsets.refresh(
+                        () -> callback.accept(new Replication(discovery, client.settings.mode(), master).role()))));
     }
 
     /** Returns empty for a subcommand of MEMORY that is not a report. */
@@ -98,8 +96,8 @@ final class ServerCommands {
         return Optional.of(
                 switch (subcommand) {
                     case "STATS" ->
-                        new Prepared.Immediate(() ->
-                                client.registry.usage.stats(memory.usage().bytes()));
+                        new Prepared.Immediate(
+                                () -> client.registry.usage.stats(memory.usage().bytes()));
                     case "DOCTOR" ->
                         Prepared.ofReply(new Reply.Verbatim(
                                 "Keys are stored on disk, and memory holds only caches and requests. See INFO"

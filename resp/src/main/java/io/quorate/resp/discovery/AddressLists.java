@@ -49,7 +49,6 @@ public record AddressLists(PeerQueries peers, Set<ProcessId> others, BiConsumer<
         }
     }
 
-
     static boolean mayHaveList(String command, Connection connection) {
         return LIBRARIES.containsKey(command) && connection.library().startsWith(LIBRARIES.get(command));
     }

@@ -33,9 +33,7 @@ public record Replication(Discovery discovery, ServerMode mode, Optional<Node> m
     }
 
     private long offset() {
-        return master.isPresent()
-                ? discovery.offsets.ofSelf()
-                : discovery.offsets.ofCluster();
+        return master.isPresent() ? discovery.offsets.ofSelf() : discovery.offsets.ofCluster();
     }
 
     private String asReplica(Node of) {

@@ -27,9 +27,9 @@ public final class CommandRewrites {
     /** The options that every query gets. */
     private final List<Bytes> defaults = new ArrayList<>();
 
-
     /** Returns the defaults as CONFIG GET shows them. */
     public final Map<String, String> parameters;
+
     private final int maxNameBytes;
 
     /** @param renames words such as {@code CONFIG=other} and {@code KEYS=}, which apply in their order */

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -215,6 +216,12 @@ public final class GatewayClient {
     public void after(long millis, Runnable step) {
         timer.after(
                 Math.max(1, millis), () -> this.<Runnable>guarded(Runnable::run).accept(step));
+    }
+
+    /** Returns a callback that passes on only its first result. */
+    public static <T> Consumer<T> once(Consumer<T> callback) {
+        AtomicReference<@Nullable Consumer<T>> waiting = new AtomicReference<>(callback);
+        return result -> Optional.ofNullable(waiting.getAndSet(null)).ifPresent(first -> first.accept(result));
     }
 
     private <T> Consumer<T> guarded(Consumer<T> consumer) {

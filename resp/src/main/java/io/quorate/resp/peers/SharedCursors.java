@@ -145,8 +145,7 @@ public final class SharedCursors {
     private long nextCursor() {
         Set<String> workers = peers.map().workers().keySet();
         int count = Math.max(1, workers.size());
-        long turn =
-                workers.stream().filter(id -> id.compareTo(peers.self) < 0).count() % count;
+        long turn = workers.stream().filter(id -> id.compareTo(peers.self) < 0).count() % count;
         long cursor;
         do {
             cursor = FIRST + sequence++ % (SPAN / count) * count + turn;

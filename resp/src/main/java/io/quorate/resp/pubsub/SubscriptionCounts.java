@@ -87,6 +87,7 @@ public final class SubscriptionCounts {
 
     /** The memory for the subscriptions of one worker. Those of a larger worker are counted only up to it. */
     final long maxBytes;
+
     private final Map<String, Iterator<Topic>> resending = new HashMap<>();
     private final Table local = new Table();
     private final Map<String, Table> remote = new HashMap<>();

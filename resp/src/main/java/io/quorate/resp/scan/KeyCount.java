@@ -22,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The key counts of DBSIZE and INFO. They are those that the leaders maintain (ADR 70), or else the result of a scan.
@@ -51,30 +50,11 @@ public final class KeyCount {
     private final LongSupplier nanos;
 
     /** Those who wait for the next count, with their connections. */
-    private final SequencedMap<Once<Optional<List<Count>>>, GatewayClient> waiting = new LinkedHashMap<>();
+    private final SequencedMap<Consumer<Optional<List<Count>>>, GatewayClient> waiting = new LinkedHashMap<>();
 
     private boolean isCounting;
     private long tookNanos;
     private long endedNanos;
-
-    /** Passes on only its first result: the count, or the lack of one after the wait. */
-    private static final class Once<T> implements Consumer<T> {
-        /** Null once it has been called. */
-        @Nullable Consumer<T> callback;
-
-        Once(Consumer<T> callback) {
-            this.callback = callback;
-        }
-
-        @Override
-        public void accept(T result) {
-            var first = callback;
-            callback = null;
-            if (first != null) {
-                first.accept(result);
-            }
-        }
-    }
 
     public KeyCount(LongSupplier nanos) {
         this.nanos = nanos;
@@ -121,8 +101,7 @@ public final class KeyCount {
                     .map(each -> new ClientRequest.Count(each.partition(partitioning), each, awaitsLocks))
                     .toList());
         }
-        var scans =
-                new DatabaseScans(gateway, Database.SHARDED, gateway.settings.slots());
+        var scans = new DatabaseScans(gateway, Database.SHARDED, gateway.settings.slots());
         int[] shown = IntStream.range(0, partitioning.partitions())
                 .filter(partition -> scans.share(partition) > 0)
                 .toArray();
@@ -177,8 +156,7 @@ public final class KeyCount {
             return;
         }
         Database database = databases.getFirst();
-        DatabaseScans scans =
-                new DatabaseScans(gateway, database, gateway.settings.slots());
+        DatabaseScans scans = new DatabaseScans(gateway, database, gateway.settings.slots());
         CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, ScanDetail.KEYS);
         scan.run(scans::scan, () -> {
             if (scan.failure().isPresent()) {
@@ -196,7 +174,7 @@ public final class KeyCount {
 
     /** Returns the size that counts toward a database's limit; empty if its leader has none within {@link #WAIT_NANOS}. */
     public static void bytes(GatewayClient gateway, Database database, Consumer<Optional<Long>> callback) {
-        var answer = new Once<>(callback);
+        var answer = GatewayClient.once(callback);
         gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> answer.accept(Optional.empty()));
         requests(gateway, List.of(database), false)
                 .ifPresent(requests -> CountRequests.send(
@@ -214,15 +192,13 @@ public final class KeyCount {
             callback.accept(Optional.empty());
             return;
         }
-        var waiter = new Once<>(callback);
+        var waiter = GatewayClient.once(callback);
         waiting.put(waiter, gateway);
         countNext();
-        if (waiter.callback != null) {
-            gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> {
-                waiting.remove(waiter);
-                waiter.accept(Optional.empty());
-            });
-        }
+        gateway.after(TimeUnit.NANOSECONDS.toMillis(WAIT_NANOS), () -> {
+            waiting.remove(waiter);
+            waiter.accept(Optional.empty());
+        });
     }
 
     private void countNext() {

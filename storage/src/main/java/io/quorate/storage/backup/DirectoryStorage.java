@@ -1,8 +1,8 @@
 package io.quorate.storage.backup;
 
-import io.quorate.platform.files.DurableFiles;
 import io.quorate.api.Bytes;
 import io.quorate.platform.files.Directories;
+import io.quorate.platform.files.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,7 +15,6 @@ import java.nio.file.attribute.FileAttribute;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 
 /**
  * Stores backup files in a directory. Only {@link #create} creates directories, so that nothing is written to the empty
@@ -43,8 +42,8 @@ record DirectoryStorage(Path root, boolean durable) implements Storage {
     @Override
     public void put(String name, Bytes content) {
         Path file = root.resolve(name);
-        Path temporary =
-                root.resolve(name + "." + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + DurableFiles.TEMPORARY_SUFFIX);
+        Path temporary = root.resolve(
+                name + "." + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + DurableFiles.TEMPORARY_SUFFIX);
         try {
             try {
                 write(temporary, content.asBuffer());
@@ -92,7 +91,9 @@ record DirectoryStorage(Path root, boolean durable) implements Storage {
     @Override
     public List<String> list(String directory) {
         try {
-return DurableFiles.names(root.resolve(directory)).stream().map(name -> directory + "/" + name).toList();
+            return DurableFiles.names(root.resolve(directory)).stream()
+                    .map(name -> directory + "/" + name)
+                    .toList();
         } catch (NoSuchFileException absent) {
             return List.of();
         } catch (IOException e) {

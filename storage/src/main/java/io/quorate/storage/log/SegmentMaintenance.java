@@ -12,7 +12,6 @@ record SegmentMaintenance(SegmentCatalog catalog, SegmentAllocator allocator, Ru
         BLOCKED
     }
 
-
     /** Performs one task. Recycling comes first because it may free the space for the next segment. */
     Result step() {
         SegmentInfo old = catalog.releasable();

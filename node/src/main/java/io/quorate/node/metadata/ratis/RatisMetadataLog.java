@@ -48,11 +48,13 @@ public final class RatisMetadataLog implements MetadataLog {
 
     /** Returns this controller as a member of its group, through which the membership is read and changed. */
     public final GroupMember member;
+
     private final Proposer proposer;
     private final SlowDiskGuard diskGuard;
 
     /** The wall-clock time of the last {@link ControllerRecovery} of this controller. */
     public final Optional<Long> recoveredAtMillis;
+
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean failed = new AtomicBoolean();
 

@@ -37,10 +37,10 @@ import java.util.random.RandomGenerator;
  *
  * @param inMemory false to use TCP even between nodes in this {@code Vertx}
  */
-public record TcpPeerNetwork(Vertx vertx, PeerSettings settings, RandomGenerator random, PeerTls tls, boolean inMemory) implements PeerNetwork {
+public record TcpPeerNetwork(Vertx vertx, PeerSettings settings, RandomGenerator random, PeerTls tls, boolean inMemory)
+        implements PeerNetwork {
     /** The addresses bound in this {@code Vertx}, which would otherwise share a port instead of failing. */
     private static final String LISTENING = "quorate.peer.listening";
-
 
     /** {@code random} adds jitter to reconnects and need not be secure. */
     public TcpPeerNetwork(Vertx vertx, PeerSettings settings, RandomGenerator random, PeerTls tls) {

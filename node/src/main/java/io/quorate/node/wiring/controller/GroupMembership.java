@@ -117,9 +117,7 @@ final class GroupMembership implements GroupService {
         if (loop.core().active() && loop.core().state().growth().isPresent()) {
             SortedSet<String> voters = ids(peers());
             if (!voters.equals(loop.core().voters())
-                    && log.get()
-                            .filter(open -> open.member.hasStableMembers())
-                            .isPresent()) {
+                    && log.get().filter(open -> open.member.hasStableMembers()).isPresent()) {
                 loop.input(new ControllerInput.VotersObserved(voters));
             }
         }

@@ -13,7 +13,6 @@ import io.quorate.node.directory.NodeIdentity;
 import io.quorate.node.directory.NodeState;
 import io.quorate.node.directory.Occupant;
 import io.quorate.node.metadata.ControllerPeer;
-import io.quorate.node.metadata.MetadataLogException;
 import io.quorate.node.metadata.ratis.ControllerRecovery;
 import io.quorate.node.wiring.SettingsCopy;
 import io.quorate.platform.failure.StartupException;

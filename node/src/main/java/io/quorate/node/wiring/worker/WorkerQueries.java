@@ -26,7 +26,6 @@ public record WorkerQueries(List<Supervisor<WorkerNode>> loops) {
 
     private static final String NO_ANSWER = "the worker has not answered";
 
-
     /** Runs the question on the first event loop. */
     private <T> T ask(Duration timeout, T fallback, BiConsumer<WorkerNode, CompletableFuture<T>> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();

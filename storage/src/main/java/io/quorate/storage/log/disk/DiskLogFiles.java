@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The log directory on a real file system. */
-public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption> direct, boolean synchronousWrites) implements LogFiles {
+public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption> direct, boolean synchronousWrites)
+        implements LogFiles {
     /** Creates the directory if necessary and probes it for direct I/O. */
     public static DiskLogFiles in(Path directory, DirectWrites writes) throws IOException {
         return in(directory, writes, System.getProperty("os.name"));

@@ -32,6 +32,7 @@ final class CountChange {
 
     /** The databases whose earlier counts are void. */
     final Set<Database> clearedDatabases = new TreeSet<>();
+
     private final boolean isCompact;
     private final KeyTally difference;
 

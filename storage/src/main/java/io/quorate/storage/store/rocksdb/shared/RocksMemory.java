@@ -15,12 +15,12 @@ import org.rocksdb.WriteBufferManager;
  *
  * <p>Thread-safe. Each store holds its own native references, so the order of closing does not matter.
  */
-public record RocksMemory(RocksSettings settings, LRUCache cache, WriteBufferManager writeBuffers, RecordCache records) implements AutoCloseable {
+public record RocksMemory(RocksSettings settings, LRUCache cache, WriteBufferManager writeBuffers, RecordCache records)
+        implements AutoCloseable {
     private static final int CACHE_SHARD_BITS = 2;
 
     /** The share of the cache in which data blocks do not evict indexes and filters. */
     private static final double INDEX_CACHE_SHARE = 0.5;
-
 
     /** Loads the native library, and fails if it cannot. The memory itself is allocated on demand. */
     public static RocksMemory allocate(RocksSettings settings) throws StoreOpenException {
@@ -34,8 +34,8 @@ public record RocksMemory(RocksSettings settings, LRUCache cache, WriteBufferMan
                 BackgroundThreads.named("compaction"),
                 () -> Env.getDefault().setBackgroundThreads(compactions, Priority.LOW));
         var cache = new LRUCache(settings.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_CACHE_SHARE);
-var writeBuffers = new WriteBufferManager(settings.writeBufferBytes(), cache);
-return new RocksMemory(settings, cache, writeBuffers, new RecordCache(settings.recordCacheBytes()));
+        var writeBuffers = new WriteBufferManager(settings.writeBufferBytes(), cache);
+        return new RocksMemory(settings, cache, writeBuffers, new RecordCache(settings.recordCacheBytes()));
     }
 
     @Override
