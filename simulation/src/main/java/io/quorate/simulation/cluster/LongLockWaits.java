@@ -7,9 +7,12 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.replica.lock.Claim;
+import io.quorate.simulation.machine.Timeline;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Observes which requests wait for the locks of long requests. With the simulation's small limits on the log, a long write
@@ -31,12 +34,16 @@ public final class LongLockWaits {
         }
     }
 
-    private final SimulatedCluster cluster;
+    private final Timeline time;
+    private final Partitioning partitioning;
+    private final Supplier<Stream<ReplicaInspector>> replicas;
     private final Map<Long, Wait> waits = new HashMap<>();
     private boolean isSampling;
 
-    LongLockWaits(SimulatedCluster cluster) {
-        this.cluster = cluster;
+    LongLockWaits(Timeline time, Partitioning partitioning, Supplier<Stream<ReplicaInspector>> replicas) {
+        this.time = time;
+        this.partitioning = partitioning;
+        this.replicas = replicas;
     }
 
     void sent(long requestId, ClientRequest request) {
@@ -66,7 +73,6 @@ public final class LongLockWaits {
     /** A Redis request has none, because it waits for a long request without a timeout. */
     private Map<Integer, Claim> claimsOf(ClientRequest request) {
 
-        Partitioning partitioning = cluster.topology.partitioning();
         return switch (request) {
             case ClientRequest.Write(WriteRequest write)
             when write.clears() -> Map.of(request.partition(partitioning), Claim.toClear());
@@ -85,7 +91,7 @@ public final class LongLockWaits {
     private void sampleSoon() {
         if (!isSampling && !waits.isEmpty()) {
             isSampling = true;
-            cluster.time.after(SAMPLE_NANOS, () -> {
+            time.after(SAMPLE_NANOS, () -> {
                 isSampling = false;
                 for (Wait wait : waits.values()) {
                     wait.samples++;
@@ -97,9 +103,7 @@ public final class LongLockWaits {
     }
 
     private boolean isBlocked(Wait wait) {
-        return cluster.workers.stream()
-                .flatMap(worker -> worker.core().stream())
-                .flatMap(core -> ReplicaInspector.all(core).stream())
+        return replicas.get()
                 .anyMatch(replica -> wait.claims.containsKey(replica.partition())
                         && replica.longRequestBlocks(wait.claims.get(replica.partition())));
     }

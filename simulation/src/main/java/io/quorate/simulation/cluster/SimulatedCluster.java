@@ -51,7 +51,7 @@ public final class SimulatedCluster {
 
     public final Releases releases;
     public final Coverage coverage = new Coverage();
-    public final LongLockWaits longLockWaits = new LongLockWaits(this);
+    public final LongLockWaits longLockWaits;
     private final long seed;
     private final boolean drift;
     private final Optional<InjectedBug> bug;
@@ -81,6 +81,12 @@ public final class SimulatedCluster {
         this.time = new Timeline(seed);
         this.network = new SimulatedNetwork(time);
         this.requests = new Requests(time);
+        this.longLockWaits = new LongLockWaits(
+                time,
+                topology.partitioning(),
+                () -> workers.stream()
+                        .flatMap(worker -> worker.core().stream())
+                        .flatMap(core -> ReplicaInspector.all(core).stream()));
         this.profile = profile.apply(time);
         features.addAll(this.profile.features());
         for (int i = 1; i <= topology.workers(); i++) {

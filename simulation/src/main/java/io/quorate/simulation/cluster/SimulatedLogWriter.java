@@ -1,19 +1,39 @@
 package io.quorate.simulation.cluster;
 
+import io.quorate.core.cluster.Now;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.context.Effect;
+import io.quorate.core.worker.WorkerCore;
 import io.quorate.core.worker.health.HealthMonitor;
+import io.quorate.simulation.machine.SimulatedDisk;
 import io.quorate.simulation.machine.Timeline;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Syncs a worker's log one block at a time. A block contains the records appended before its write started. */
 final class SimulatedLogWriter {
     private static final long MIN_SYNC_NANOS = 100_000;
     private static final long SICK_POLL_NANOS = 50_000_000;
 
-    private final SimulatedWorker worker;
+    /** The worker whose log this is. */
+    interface Host {
+        SimulatedDisk disk();
+
+        long maxSyncMicros();
+
+        void whileAlive(long delayNanos, Runnable action);
+
+        void submit(Consumer<WorkerCore> input);
+
+        Now now();
+    }
+
+    private final Host worker;
     private final Timeline time;
-    private final SimulatedCluster cluster;
+    private final Coverage coverage;
+    private final boolean isSteady;
+    private final BiConsumer<Integer, Entry> onEntryWritten;
     private boolean syncing;
     private long startNanos;
     private long syncs;
@@ -22,10 +42,17 @@ final class SimulatedLogWriter {
     /** While the disk is sick, a sync ends only when it has taken this long. */
     long minSyncNanos;
 
-    SimulatedLogWriter(SimulatedWorker worker, SimulatedCluster cluster) {
+    SimulatedLogWriter(
+            Host worker,
+            Timeline time,
+            Coverage coverage,
+            boolean isSteady,
+            BiConsumer<Integer, Entry> onEntryWritten) {
         this.worker = worker;
-        this.cluster = cluster;
-        this.time = cluster.time;
+        this.time = time;
+        this.coverage = coverage;
+        this.isSteady = isSteady;
+        this.onEntryWritten = onEntryWritten;
     }
 
     void start() {
@@ -41,11 +68,11 @@ final class SimulatedLogWriter {
     void persist(Effect.Persist persist) {
         LogRecord record = persist.record();
         if (worker.disk().holdsEntryOf(record)) {
-            cluster.coverage.record(Coverage.RareEvent.ENTRY_REWRITTEN);
+            coverage.record(Coverage.RareEvent.ENTRY_REWRITTEN);
         }
         worker.disk().append(persist.sequence(), record);
         if (record instanceof LogRecord.EntryWritten(int partition, Entry entry)) {
-            cluster.observer().onEntryWritten(partition, entry);
+            onEntryWritten.accept(partition, entry);
         }
         write();
     }
@@ -56,7 +83,7 @@ final class SimulatedLogWriter {
             startNanos = time.nanos();
             long upTo = worker.disk().lastSequence();
             long maxNanos = worker.maxSyncMicros() * 1_000;
-            long minNanos = cluster.profile.steady() ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
+            long minNanos = isSteady ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
             worker.whileAlive(time.random.nextLong(minNanos, maxNanos), () -> written(upTo));
         }
     }

@@ -10,8 +10,11 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.lua.LuaEngine;
+import io.quorate.simulation.machine.SimulatedDisk;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Gives one process of a worker the production Lua engine, and a store whose reads often would block. */
 public final class SimulatedRedis implements RedisEnvironment {
@@ -20,17 +23,25 @@ public final class SimulatedRedis implements RedisEnvironment {
     public static final String LONG_KEY = "long";
 
     /** The share of reads that are slow in a run with Redis clients. */
-    private static final double SLOW_READ_PROBABILITY = 0.3;
+    static final double SLOW_READ_PROBABILITY = 0.3;
 
     private static final Bytes EXISTS = Bytes.utf8("EXISTS");
 
-    private final SimulatedWorker worker;
-    private final SimulatedCluster cluster;
+    private final Supplier<List<SizeLimit>> limits;
+    private final boolean forgetsReadOnly;
+    private final Supplier<SimulatedDisk> disk;
+    private final BooleanSupplier isSlow;
     private final ScriptEngine scripts = new LuaEngine();
 
-    SimulatedRedis(SimulatedWorker worker, SimulatedCluster cluster) {
-        this.worker = worker;
-        this.cluster = cluster;
+    SimulatedRedis(
+            Supplier<List<SizeLimit>> limits,
+            boolean forgetsReadOnly,
+            Supplier<SimulatedDisk> disk,
+            BooleanSupplier isSlow) {
+        this.limits = limits;
+        this.forgetsReadOnly = forgetsReadOnly;
+        this.disk = disk;
+        this.isSlow = isSlow;
     }
 
     /** Returns a command that makes a transaction a long request, in the partition of a hash tag. */
@@ -59,25 +70,24 @@ public final class SimulatedRedis implements RedisEnvironment {
 
     @Override
     public List<SizeLimit> sizeLimits() {
-        return cluster.redisConfig().limits();
+        return limits.get();
     }
 
     @Override
     public boolean mayStore(int partition, Space space, Bytes key) {
-        return !(cluster.hasBug(InjectedBug.FAILOVER_FORGETS_READ_ONLY) && space == Space.SYSTEM)
-                && worker.disk().read(partition, space, key).isPresent();
+        return !(forgetsReadOnly && space == Space.SYSTEM)
+                && disk.get().read(partition, space, key).isPresent();
     }
 
     @Override
     public boolean storesPages(int partition) {
-        return worker.disk().hasPages(partition);
+        return disk.get().hasPages(partition);
     }
 
     @Override
     public Optional<Stored> readNow(int partition, Space space, Bytes key) {
-        boolean isSlow = cluster.hasRedisClients() && cluster.time.chance(SLOW_READ_PROBABILITY);
-        return isSlow || !worker.disk().isReadable(partition, space, key)
+        return isSlow.getAsBoolean() || !disk.get().isReadable(partition, space, key)
                 ? Optional.empty()
-                : Optional.of(new Stored(worker.disk().read(partition, space, key)));
+                : Optional.of(new Stored(disk.get().read(partition, space, key)));
     }
 }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a worker's production core against a simulated disk and network, and executes its effects. The worker can crash
  * and restart.
  */
-public final class SimulatedWorker {
+public final class SimulatedWorker implements SimulatedLogWriter.Host {
     private static final long NORMAL_SYNC_MICROS = 1_500;
     private static final long BATCHING_NANOS = 100_000;
     private static final int MAX_IMAGES = 4;
@@ -84,7 +84,12 @@ public final class SimulatedWorker {
         this.clock = new SimulatedClock(time);
         this.diskId = diskId;
         this.loop = new SimulatedLoop(this, cluster);
-        this.log = new SimulatedLogWriter(this, cluster);
+        this.log = new SimulatedLogWriter(
+                this,
+                cluster.time,
+                cluster.coverage,
+                cluster.profile.steady(),
+                (partition, entry) -> cluster.observer().onEntryWritten(partition, entry));
         this.store = new SimulatedStore(this, cluster);
         this.heartbeats = new SimulatedHeartbeats(this, cluster);
         this.maintenance = new SimulatedMaintenance(this, cluster);
@@ -94,6 +99,7 @@ public final class SimulatedWorker {
         return new Member(id, diskId);
     }
 
+    @Override
     public Now now() {
         return clock.now();
     }
@@ -145,6 +151,7 @@ public final class SimulatedWorker {
         return !store.views.isEmpty() || (isUp() && search.hasOpenViews());
     }
 
+    @Override
     public SimulatedDisk disk() {
         return disk;
     }
@@ -210,7 +217,11 @@ public final class SimulatedWorker {
                 disk.lastSequence(),
                 disk.recover(cluster::recovers),
                 now());
-        core.attach(new SimulatedRedis(this, cluster));
+        core.attach(new SimulatedRedis(
+                () -> cluster.redisConfig().limits(),
+                cluster.hasBug(InjectedBug.FAILOVER_FORGETS_READ_ONLY),
+                this::disk,
+                () -> cluster.hasRedisClients() && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
         if (cluster.has(Feature.SEARCH)) {
             search = search.restart(time);
             core.attach(search);
@@ -383,6 +394,7 @@ public final class SimulatedWorker {
         maxSyncMicros = micros == 0 ? NORMAL_SYNC_MICROS : micros;
     }
 
+    @Override
     public long maxSyncMicros() {
         return Math.max(maxSyncMicros, cluster.profile.maxSyncMicros());
     }
@@ -449,6 +461,7 @@ public final class SimulatedWorker {
     }
 
     /** Submits an input to the core, unless the worker is down. */
+    @Override
     public void submit(Consumer<WorkerCore> input) {
         if (core != null) {
             loop.submit(input);
@@ -489,6 +502,7 @@ public final class SimulatedWorker {
     }
 
     /** Schedules an action that is cancelled if the process stops first. */
+    @Override
     public void whileAlive(long nanos, Runnable action) {
         long now = processEpoch;
         time.after(nanos, () -> {
