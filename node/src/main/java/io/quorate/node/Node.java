@@ -112,7 +112,7 @@ public final class Node implements Service {
         }
         // The shutdown hook stops the node, as after a signal.
         var _ = context.link()
-                .shutdownRequested()
+                .shutdownRequested
                 .thenRunAsync(() -> Runtime.getRuntime().exit(0), Thread::startVirtualThread);
         Vertx vertx = EventLoops.open(Math.max(1, loops));
         if (loops > 0) {

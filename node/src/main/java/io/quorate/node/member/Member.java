@@ -63,7 +63,7 @@ public final class Member {
         this.knownControllers = new AtomicReference<>(identity.controllers());
         ControllerPeer own = new ControllerOptions(context).self();
         context.link().announce(new NodeController(own.id(), own.http(), own.address()), this::remember);
-        var _ = context.link().hasOthers().thenRunAsync(() -> MemberMarker.write(config), Thread::startVirtualThread);
+        var _ = context.link().hasOthers.thenRunAsync(() -> MemberMarker.write(config), Thread::startVirtualThread);
     }
 
     /** Locks the data directory, and gives a new node its identity. */

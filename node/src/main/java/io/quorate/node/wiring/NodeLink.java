@@ -21,8 +21,12 @@ public final class NodeLink {
         record Accepted() implements Contact {}
     }
 
-    private final CompletableFuture<Boolean> hasOthers = new CompletableFuture<>();
-    private final CompletableFuture<Boolean> shutdownRequested = new CompletableFuture<>();
+
+    /** Completes when the worker has learned that its cluster has another node. */
+    public final CompletableFuture<Boolean> hasOthers = new CompletableFuture<>();
+
+    /** Completes when a client has sent SHUTDOWN. */
+    public final CompletableFuture<Boolean> shutdownRequested = new CompletableFuture<>();
     private volatile Consumer<List<String>> controllersListener = _ -> {};
     private volatile Contact contact = new Contact.None("none has ended");
     private volatile Optional<NodeController> controller = Optional.empty();
@@ -40,11 +44,6 @@ public final class NodeLink {
 
     public void learned(List<String> controllers) {
         controllersListener.accept(controllers);
-    }
-
-    /** Completes when a client has sent SHUTDOWN. */
-    public CompletableFuture<Boolean> shutdownRequested() {
-        return shutdownRequested;
     }
 
     /** Empty unless the worker is part of a node. */
@@ -77,10 +76,5 @@ public final class NodeLink {
 
     public Contact contact() {
         return contact;
-    }
-
-    /** Completes when the worker has learned that its cluster has another node. */
-    public CompletableFuture<Boolean> hasOthers() {
-        return hasOthers;
     }
 }

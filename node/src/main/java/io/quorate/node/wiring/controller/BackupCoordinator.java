@@ -67,12 +67,12 @@ final class BackupCoordinator implements BackupService {
         this.loop = loop;
         this.controller = controller;
         this.secrets = secrets;
-        this.state = loop.core().state();
+        this.state = loop.core.state();
         this.timer = vertx.setPeriodic(BackupScheduler.ROUND_MILLIS, _ -> round());
     }
 
     private void round() {
-        boolean isActive = loop.core().active() && !loop.core().awaitsSalvage();
+        boolean isActive = loop.core.active() && !loop.core.awaitsSalvage();
         BackupState committed = isActive ? state.backup() : BackupState.NONE;
         backup = committed
                 .plan()
@@ -85,7 +85,7 @@ final class BackupCoordinator implements BackupService {
                         .orElseGet(() -> new RestoreScheduler(pending, state, loop.now())));
         backup.ifPresent(running -> {
             running.scheduler
-                    .nextRound(loop.core().map(), loop.core().round(loop.now()), loop.now())
+                    .nextRound(loop.core.map(), loop.core.round(loop.now()), loop.now())
                     .forEach(this::send);
             vertx.setTimer(REPLY_WAIT_MILLIS, _ -> backup.ifPresent(RunningBackup::write));
         });
@@ -229,10 +229,10 @@ final class BackupCoordinator implements BackupService {
         if (partitions != state.partitions().size()) {
             callback.accept(Optional.of("The backup has " + partitions + " partitions, but this cluster has "
                     + state.partitions().size() + ". Create the new cluster with PARTITIONS=" + partitions + "."));
-        } else if (point.partitioner() != loop.core().map().partitioner()) {
+        } else if (point.partitioner() != loop.core.map().partitioner()) {
             callback.accept(
                     Optional.of("The backup has the partitioner " + point.partitioner() + ", but this cluster has "
-                            + loop.core().map().partitioner() + ". Create the new cluster with PARTITIONER="
+                            + loop.core.map().partitioner() + ". Create the new cluster with PARTITIONER="
                             + point.partitioner() + ", or copy the keys with --prefix ''."));
         } else if (before.filter(last -> !last.isFinished() && last.stage() != Restore.Stage.INSTALLING)
                 .isPresent()) {
@@ -294,7 +294,7 @@ final class BackupCoordinator implements BackupService {
                 restore.map(running -> running.problems(now))
                         .or(() -> backup.map(RunningBackup::problems))
                         .orElse(
-                                loop.core().awaitsSalvage()
+                                loop.core.awaitsSalvage()
                                                 && state.backup().plan().isPresent()
                                         ? List.of(ControllerCore.AWAITS_SALVAGE)
                                         : List.of()));

@@ -38,7 +38,7 @@ final class ControllerLoop {
 
     private final Vertx vertx;
     private final Context context;
-    private final ControllerCore core;
+    final ControllerCore core;
 
     private final Consumer<String> onFatalError;
     private final Consumer<AccessRules> access;
@@ -110,10 +110,6 @@ final class ControllerLoop {
 
     private GroupMembership group() {
         return Objects.requireNonNull(group);
-    }
-
-    ControllerCore core() {
-        return core;
     }
 
     Now now() {

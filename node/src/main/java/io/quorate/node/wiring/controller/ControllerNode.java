@@ -240,10 +240,10 @@ public final class ControllerNode implements Supervisor.Instance {
 
     /** Probes the other controllers for their releases, which determine the feature level. */
     private void probeControllers() {
-        if (loop.core().state().level() < FeatureLevel.OLDEST_PEER) {
+        if (loop.core.state().level() < FeatureLevel.OLDEST_PEER) {
             group.checkReleases();
         }
-        if (loop.core().active()) {
+        if (loop.core.active()) {
             adminPassword.ifPresent(password -> password.advance(service));
             group.refresh();
         }
@@ -251,7 +251,7 @@ public final class ControllerNode implements Supervisor.Instance {
 
     private PeerIdentity peerIdentity() {
         UUID disk = UUID.nameUUIDFromBytes(options.id().getBytes(StandardCharsets.UTF_8));
-        return new PeerIdentity(loop.core().map().cluster(), options.id(), PeerRole.CONTROLLER, disk, 1);
+        return new PeerIdentity(loop.core.map().cluster(), options.id(), PeerRole.CONTROLLER, disk, 1);
     }
 
     /** Transfers the leadership of the group, and closes the ports. */

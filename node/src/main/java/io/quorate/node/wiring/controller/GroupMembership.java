@@ -76,7 +76,7 @@ final class GroupMembership implements GroupService {
 
     @Override
     public boolean hasCaughtUp() {
-        return loop.core().caughtUp();
+        return loop.core.caughtUp();
     }
 
     private static Controller toController(ControllerPeer peer) {
@@ -102,21 +102,21 @@ final class GroupMembership implements GroupService {
 
     /** Reports the members' releases to the core, and changed addresses to the workers. Active controller only. */
     void refresh() {
-        if (loop.core().state().growth().isPresent()) {
+        if (loop.core.state().growth().isPresent()) {
             log.get().ifPresent(open -> updateAddresses(open.member));
         }
         probe(releases -> loop.input(new ControllerInput.ControllersProbed(releases)));
         if (!announced.equals(others())) {
             announced = others();
-            loop.core().state().workers().keySet().forEach(worker -> loop.send(worker, addresses()));
+            loop.core.state().workers().keySet().forEach(worker -> loop.send(worker, addresses()));
         }
     }
 
     /** Reports committed changes of the members to the core, if it manages the votes. */
     void observeVoters() {
-        if (loop.core().active() && loop.core().state().growth().isPresent()) {
+        if (loop.core.active() && loop.core.state().growth().isPresent()) {
             SortedSet<String> voters = ids(peers());
-            if (!voters.equals(loop.core().voters())
+            if (!voters.equals(loop.core.voters())
                     && log.get().filter(open -> open.member.hasStableMembers()).isPresent()) {
                 loop.input(new ControllerInput.VotersObserved(voters));
             }
@@ -126,7 +126,7 @@ final class GroupMembership implements GroupService {
     /** A voter that has moved may not find the others, but its heartbeats do. The log then gets its address for everyone. */
     private void updateAddresses(GroupMember member) {
         Set<String> voters = ids(peers());
-        for (NodeController node : loop.core().nodeControllers()) {
+        for (NodeController node : loop.core.nodeControllers()) {
             if (voters.contains(node.id())) {
                 member.advertised(ControllerPeer.at(node.id(), node.http(), node.peer()));
             }
@@ -215,11 +215,11 @@ final class GroupMembership implements GroupService {
     }
 
     private Optional<String> problem(Set<String> after, Map<String, Software> releases) {
-        return loop.core().groupProblem(new GroupChange(ids(peers()), after), releases);
+        return loop.core.groupProblem(new GroupChange(ids(peers()), after), releases);
     }
 
     private Optional<String> ineligible(String address, Identity candidate) {
-        String cluster = loop.core().map().cluster().map(UUID::toString).orElse("");
+        String cluster = loop.core.map().cluster().map(UUID::toString).orElse("");
         if (candidate.member()
                 || !(candidate.cluster().isEmpty() || candidate.cluster().equals(cluster))) {
             return Optional.of("Controller " + candidate.id()

@@ -77,34 +77,34 @@ final class LocalControllerService implements ControllerService {
 
     @Override
     public ClusterMap map() {
-        return loop.core().map();
+        return loop.core.map();
     }
 
     @Override
     public List<WorkerView> workers() {
-        return loop.core().workers(loop.now());
+        return loop.core.workers(loop.now());
     }
 
     @Override
     public List<ClusterEvent> events() {
-        return loop.core().events();
+        return loop.core.events();
     }
 
     @Override
     public ClusterView partitions() {
-        return loop.core().partitions(loop.now());
+        return loop.core.partitions(loop.now());
     }
 
     @Override
     public Optional<Survival> survival(ClusterView view) {
-        return loop.core().active()
-                ? Optional.of(loop.core().survival(view, activeController.get().orElse("URL")))
+        return loop.core.active()
+                ? Optional.of(loop.core.survival(view, activeController.get().orElse("URL")))
                 : Optional.empty();
     }
 
     @Override
     public SettingsProgress settingsProgress() {
-        return loop.core().settingsProgress();
+        return loop.core.settingsProgress();
     }
 
     @Override
@@ -114,22 +114,22 @@ final class LocalControllerService implements ControllerService {
 
     @Override
     public ChangePlan plan(ChangePlan.Change change) {
-        return loop.core().plan(change, loop.now()).orElseThrow();
+        return loop.core.plan(change, loop.now()).orElseThrow();
     }
 
     @Override
     public SalvagePlan salvagePlan() {
-        return loop.core().salvagePlan(loop.now()).orElseThrow();
+        return loop.core.salvagePlan(loop.now()).orElseThrow();
     }
 
     @Override
     public Maintenance maintenance() {
-        return loop.core().maintenance();
+        return loop.core.maintenance();
     }
 
     @Override
     public RedisConfig redisConfig() {
-        return loop.core().state().redisConfig();
+        return loop.core.state().redisConfig();
     }
 
     @Override
@@ -139,7 +139,7 @@ final class LocalControllerService implements ControllerService {
 
     @Override
     public AccessRules access() {
-        return loop.core().state().access();
+        return loop.core.state().access();
     }
 
     @Override
@@ -163,7 +163,7 @@ final class LocalControllerService implements ControllerService {
 
     @Override
     public ControllerStatus status() {
-        boolean active = loop.core().active();
+        boolean active = loop.core.active();
         Optional<String> activeAddress = activeController.get();
         SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
         checks.put("a controller is active", active || activeAddress.isPresent());
@@ -171,13 +171,13 @@ final class LocalControllerService implements ControllerService {
                 options.id(),
                 active,
                 activeAddress,
-                loop.core().map().cluster(),
-                loop.core().workersUp(),
-                loop.core().map().processes(),
+                loop.core.map().cluster(),
+                loop.core.workersUp(),
+                loop.core.map().processes(),
                 checks,
                 software.get(),
-                loop.core().state().level(),
-                loop.core().controllers(),
+                loop.core.state().level(),
+                loop.core.controllers(),
                 isOpen());
     }
 
@@ -186,7 +186,7 @@ final class LocalControllerService implements ControllerService {
                 && !options.node().config().security().isProtected()
                 && Stream.concat(
                                 Stream.of(options.network().host()),
-                                loop.core().map().workers().values().stream()
+                                loop.core.map().workers().values().stream()
                                         .map(worker -> String.valueOf(Urls.host(worker.http()))))
                         .anyMatch(Authenticator::isExposed);
     }

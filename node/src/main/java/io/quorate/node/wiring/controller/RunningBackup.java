@@ -53,7 +53,7 @@ final class RunningBackup {
         this.secrets = secrets;
         this.timeline = new TimelineCache(loop, () -> Archive.at(plan.target(), secrets));
         this.scheduler = new BackupScheduler(
-                plan, token, loop.core().map().partitions(), loop.core().map().partitioner());
+                plan, token, loop.core.map().partitions(), loop.core.map().partitioner());
         write();
     }
 
@@ -67,7 +67,7 @@ final class RunningBackup {
         }
         busy = true;
         busySinceNanos = loop.now().monotonicNanos();
-        ClusterState state = loop.core().state();
+        ClusterState state = loop.core.state();
         Archive.Label label =
                 new Archive.Label(state.cluster().orElseThrow(), token, state.access(), state.redisConfig());
         CatalogWriter open = writer;
@@ -149,6 +149,6 @@ final class RunningBackup {
     /** If the controller cannot write, the workers' problems are a consequence and are omitted. */
     List<String> problems() {
         return problem.map(line -> List.of("the controller: " + line))
-                .orElseGet(() -> scheduler.problems(loop.core().map()));
+                .orElseGet(() -> scheduler.problems(loop.core.map()));
     }
 }

@@ -186,7 +186,7 @@ final class ClientServers {
                 options.process().redisParameters(),
                 parameters,
                 node.hasBothRoles()
-                        ? Optional.of(() -> node.link().shutdownRequested().complete(true))
+                        ? Optional.of(() -> node.link().shutdownRequested.complete(true))
                         : Optional.empty(),
                 options.process().snapshots());
     }

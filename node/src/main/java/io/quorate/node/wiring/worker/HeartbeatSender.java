@@ -102,10 +102,10 @@ final class HeartbeatSender {
         if (compact.hasTimedOut(loop.now().monotonicNanos())) {
             inFlight = false;
         }
-        if (schedule.dueInMillis(loop.core(), loop.now()) <= interval / 2) {
+        if (schedule.dueInMillis(loop.core, loop.now()) <= interval / 2) {
             send();
         }
-        long dueMillis = schedule.dueInMillis(loop.core(), loop.now());
+        long dueMillis = schedule.dueInMillis(loop.core, loop.now());
         schedule(inFlight ? Math.max(interval, compact.isInFlight() ? dueMillis : 0) : dueMillis);
     }
 
@@ -115,8 +115,8 @@ final class HeartbeatSender {
 
     /** Ends an announced idle interval early if the core has changes to report. */
     void checkForChanges() {
-        if (!stopped && schedule.endPause(loop.core()) && vertx.cancelTimer(timer)) {
-            schedule(schedule.dueInMillis(loop.core(), loop.now()));
+        if (!stopped && schedule.endPause(loop.core) && vertx.cancelTimer(timer)) {
+            schedule(schedule.dueInMillis(loop.core, loop.now()));
         }
     }
 
@@ -182,8 +182,8 @@ final class HeartbeatSender {
     private Heartbeat heartbeat() {
         Identity self = disk.identity();
         wasMemberAtStart |= sequence == 0 && self.cluster().isPresent();
-        List<Integer> stalled = loop.core().stalled(loop.now());
-        boolean fullReport = full || loop.core().reports.isFullReportDue();
+        List<Integer> stalled = loop.core.stalled(loop.now());
+        boolean fullReport = full || loop.core.reports.isFullReportDue();
         boolean idle = !fullReport
                 && !warned
                 && !health.draining
@@ -191,9 +191,9 @@ final class HeartbeatSender {
                 && health.redis.wantedDatabase().isEmpty()
                 && unreachable.isEmpty()
                 && stalled.isEmpty();
-        long quietMillis = schedule.sent(loop.core(), idle, loop.now());
+        long quietMillis = schedule.sent(loop.core, idle, loop.now());
         List<PartitionReport> reports =
-                fullReport ? loop.core().reports.takeAll() : loop.core().reports.take(MAX_REPORTS);
+                fullReport ? loop.core.reports.takeAll() : loop.core.reports.take(MAX_REPORTS);
         sequence++;
         return new Heartbeat(
                 self.worker(),
@@ -205,7 +205,7 @@ final class HeartbeatSender {
                 health.draining,
                 options.config().writeQuorum(),
                 loop.now().wallMillis(),
-                loop.core().map().version(),
+                loop.core.map().version(),
                 quietMillis,
                 sequence,
                 fullReport,
@@ -216,7 +216,7 @@ final class HeartbeatSender {
                 self.stopped(),
                 health.diskLow,
                 authenticator.rules().version(),
-                new Watermark(self.confirmed(), loop.core().durableSequence()),
+                new Watermark(self.confirmed(), loop.core.durableSequence()),
                 options.process().loops(),
                 options.common().partitioner(),
                 health.monitor.takeReport(!reports.isEmpty()),
@@ -237,7 +237,7 @@ final class HeartbeatSender {
         }
         options.node().link().replied(reply);
         if (!(reply instanceof HeartbeatClient.Reply.Responded(String _, HeartbeatResponse.Accepted _))) {
-            loop.core().reports.lost();
+            loop.core.reports.lost();
             compact.lost();
             health.monitor.heartbeatFailed();
         }
@@ -344,10 +344,10 @@ final class HeartbeatSender {
         }
         ack.map().ifPresent(this::checkWriteQuorum);
         if (ownController().isPresent()) {
-            ClusterMap map = ack.map().orElse(loop.core().map());
+            ClusterMap map = ack.map().orElse(loop.core.map());
             settingsCopy.update(ack, map, authenticator.rules());
             if (map.processes() > 1) {
-                options.node().link().hasOthers().complete(true);
+                options.node().link().hasOthers.complete(true);
             }
         }
         loop.input(core -> {

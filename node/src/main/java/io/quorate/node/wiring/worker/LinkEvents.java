@@ -100,7 +100,7 @@ final class LinkEvents implements PeerEvents, LargeMessageTransfers.Host {
             return;
         }
         if (probes != null
-                && probes.handle(from.id(), message, loop.core().map().version())) {
+                && probes.handle(from.id(), message, loop.core.map().version())) {
             return;
         }
         switch (message) {

@@ -289,17 +289,17 @@ final class LocalWorkerService implements WorkerService {
 
     @Override
     public int level() {
-        return loop.core().level();
+        return loop.core.level();
     }
 
     @Override
     public ClusterMap map() {
-        return loop.core().map();
+        return loop.core.map();
     }
 
     @Override
     public Map<Integer, Long> logEnds() {
-        return loop.core().replicas().stream()
+        return loop.core.replicas().stream()
                 .map(roles -> roles.replica)
                 .collect(Collectors.toMap(
                         replica -> replica.partition,
@@ -309,7 +309,7 @@ final class LocalWorkerService implements WorkerService {
     @Override
     public WorkerStatus status() {
         Identity self = identity.get();
-        List<PartitionReport.Role> roles = loop.core().roles();
+        List<PartitionReport.Role> roles = loop.core.roles();
         SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
         checks.put("controller has answered", health.controllerResponded);
         checks.put("map is known", map().version() > 0);
@@ -334,7 +334,7 @@ final class LocalWorkerService implements WorkerService {
         Member self = new Member(identity.get().worker(), identity.get().disk());
         SequencedMap<String, Boolean> checks = new LinkedHashMap<>();
         checks.put("controller has answered", health.controllerResponded);
-        checks.put("replicas have caught up", health.catchUp.isComplete(self, loop.core(), loop.now()));
+        checks.put("replicas have caught up", health.catchUp.isComplete(self, loop.core, loop.now()));
         checks.put("not draining", !health.draining);
         checkStartup(checks);
         return checks;

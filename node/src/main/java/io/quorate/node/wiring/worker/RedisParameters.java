@@ -132,7 +132,7 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
             result.complete(Optional.of(
                     new Parameters(Optional.of(limit.maxBytes()), Optional.of(limit.policy()), Optional.of(current))));
         };
-        int partitions = loop.core().map().partitions();
+        int partitions = loop.core.map().partitions();
         if (partitions == 0) {
             result.completeExceptionally(new IOException("the cluster has no partitions yet"));
             return;

@@ -32,12 +32,12 @@ record RedisPeers(Context context, WorkerLoop loop, PeerLinks links) implements 
 
     @Override
     public ClusterMap map() {
-        return loop.core().map();
+        return loop.core.map();
     }
 
     @Override
     public int level() {
-        return loop.core().level();
+        return loop.core.level();
     }
 
     @Override

@@ -126,9 +126,9 @@ final class ResourceMonitor {
 
     /** Called after every event loop iteration, because memory can fill up long before the next periodic check. */
     void checkGrowth() {
-        long grown = loop.core().writtenBytes() - writtenBytes;
+        long grown = loop.core.writtenBytes() - writtenBytes;
         boolean isFilling = grown > flushBytes() / CHECKS_PER_FLUSH
-                || loop.core().backpressure().memoryIsReduced();
+                || loop.core.backpressure().memoryIsReduced();
         if (store.takeAwaited() || isFilling) {
             publish(gauge.awaited());
         }
@@ -149,7 +149,7 @@ final class ResourceMonitor {
 
     private void publish(Pressure pressure) {
         store.pace(pressure);
-        loop.core().pressure(pressure);
+        loop.core.pressure(pressure);
     }
 
     private void checkClock() {
@@ -164,7 +164,7 @@ final class ResourceMonitor {
     }
 
     private void checkDisk() {
-        freeBytes = disk.log().freeBytes();
+        freeBytes = disk.log.freeBytes();
         DiskSpace space = reserve.update(freeBytes);
         boolean low = space != DiskSpace.SUFFICIENT;
         if (low != health.diskLow) {
@@ -172,13 +172,13 @@ final class ResourceMonitor {
         }
         health.diskLow = low;
         reclaimChecksLeft = low ? RECLAIM_CHECKS : Math.max(0, reclaimChecksLeft - 1);
-        disk.store().diskSpace(freeBytes, reclaimChecksLeft > 0);
-        disk.log().retainSpares(reclaimChecksLeft > 0 || disk.store().isCompacting() ? 0 : checkpointLogBytes());
+        disk.store.diskSpace(freeBytes, reclaimChecksLeft > 0);
+        disk.log.retainSpares(reclaimChecksLeft > 0 || disk.store.isCompacting() ? 0 : checkpointLogBytes());
         boolean full =
-                !disk.log().hasCapacity() || logBytes() > options.config().logMaxBytes();
+                !disk.log.hasCapacity() || logBytes() > options.config().logMaxBytes();
         loop.input(core -> {
             core.backpressure().disk(space, full);
-            core.backpressure().compactionBacklog(disk.store().compactionBacklog());
+            core.backpressure().compactionBacklog(disk.store.compactionBacklog());
         });
     }
 
@@ -197,7 +197,7 @@ final class ResourceMonitor {
     }
 
     private long logBytes() {
-        return disk.log().segments().stream().mapToLong(SegmentInfo::sizeBytes).sum();
+        return disk.log.segments().stream().mapToLong(SegmentInfo::sizeBytes).sum();
     }
 
     /** Measures the replicas, but rarely when idle: with thousands of partitions this would dominate idle CPU use. */
@@ -206,23 +206,23 @@ final class ResourceMonitor {
         if (effects != countedEffects || ++checksSinceCount >= MAX_CHECKS_PER_COUNT) {
             countedEffects = effects;
             checksSinceCount = 0;
-            totals = loop.core().memory.limit(options.memory().tableBytes());
-            loop.core().memory.evict(totals.tableBytes() - options.memory().cacheBytes());
-            writtenBytes = loop.core().writtenBytes();
+            totals = loop.core.memory.limit(options.memory().tableBytes());
+            loop.core.memory.evict(totals.tableBytes() - options.memory().cacheBytes());
+            writtenBytes = loop.core.writtenBytes();
             if (System.nanoTime() - discardNanos > UNUSED_MEMORY_NANOS) {
                 discardNanos = System.nanoTime();
-                loop.core().memory.discardUnused();
+                loop.core.memory.discardUnused();
             }
         }
     }
 
     /** An input while a checkpoint runs would cause another iteration and check, and so a busy loop. */
     private void checkSizes() {
-        if (!loop.core().checkpoint.canStart()) {
+        if (!loop.core.checkpoint.canStart()) {
             return;
         }
         if (compaction == Compaction.FLUSHING) {
-            disk.store().compact();
+            disk.store.compact();
         }
         compaction = compaction == Compaction.REQUESTED ? Compaction.FLUSHING : Compaction.NONE;
         if (compaction == Compaction.FLUSHING
@@ -238,7 +238,7 @@ final class ResourceMonitor {
         boolean reclaims = reclaimChecksLeft > 0;
         long threshold = reclaims ? 0 : flushBytes();
         boolean freesSpace =
-                totals.awaitsDrop() || (reclaims && disk.log().segments().size() > MIN_SEGMENTS);
+                totals.awaitsDrop() || (reclaims && disk.log.segments().size() > MIN_SEGMENTS);
         long dropNanos = isWritten && !reclaims ? BUSY_DROP_FLUSH_NANOS : DROP_FLUSH_NANOS;
         return newBytes > threshold
                 || totals.awaitsClearing()
@@ -259,7 +259,7 @@ final class ResourceMonitor {
     }
 
     boolean isCompacting() {
-        return compaction != Compaction.NONE || disk.store().isCompacting();
+        return compaction != Compaction.NONE || disk.store.isCompacting();
     }
 
     /** The statistics from the last check. Thread-safe. */
@@ -273,19 +273,19 @@ final class ResourceMonitor {
                 logBytes(),
                 freeBytes,
                 health.diskLow,
-                loop.core().map().version(),
+                loop.core.map().version(),
                 clock.steppedMillis(),
-                disk.log().stats(),
-                loop.core().transactions(loop.now()),
-                disk.search().usage(),
-                loop.core().indexLag(loop.now()));
+                disk.log.stats(),
+                loop.core.transactions(loop.now()),
+                disk.search.usage(),
+                loop.core.indexLag(loop.now()));
     }
 
     /** Blocks until this worker leads no partitions, unless it is the only worker. Call off the event loop. */
     void awaitNoLeadership(long limitNanos) {
         await(
-                () -> loop.core().map().processes() < 2
-                        || loop.core().roles().stream().noneMatch(role -> role == PartitionReport.Role.LEADER),
+                () -> loop.core.map().processes() < 2
+                        || loop.core.roles().stream().noneMatch(role -> role == PartitionReport.Role.LEADER),
                 limitNanos);
     }
 
@@ -295,7 +295,7 @@ final class ResourceMonitor {
             publish(gauge.awaited());
             core.checkpoint(loop.now());
         });
-        await(() -> !loop.core().checkpoint.isRunning(), limitNanos);
+        await(() -> !loop.core.checkpoint.isRunning(), limitNanos);
     }
 
     private void await(BooleanSupplier condition, long limitNanos) {

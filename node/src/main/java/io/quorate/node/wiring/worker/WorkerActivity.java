@@ -68,7 +68,7 @@ final class WorkerActivity {
     }
 
     void count(ClientRequest request) {
-        hotKeys.count(request, loop.core().map());
+        hotKeys.count(request, loop.core.map());
     }
 
     void tick() {
@@ -78,7 +78,7 @@ final class WorkerActivity {
     WorkerService.Activity recent() {
         Now now = loop.now();
         return new WorkerService.Activity(
-                hotKeys.rates(now.monotonicNanos()), loop.core().slowRequests(now));
+                hotKeys.rates(now.monotonicNanos()), loop.core.slowRequests(now));
     }
 
     WorkerSample sample() {

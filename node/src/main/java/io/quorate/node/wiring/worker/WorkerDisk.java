@@ -58,11 +58,11 @@ public final class WorkerDisk {
     private final DataDirectory directory;
     private final Closeable lock;
     private final IdentityFile identityFile;
-    private final KeyValueStore store;
-    private final LuceneSearch search;
-    private final SharedLog log;
-    private final Recovery recovery;
-    private final long lastSequence;
+    final KeyValueStore store;
+    final LuceneSearch search;
+    final SharedLog log;
+    final Recovery recovery;
+    final long lastSequence;
     private Identity identity;
 
     private WorkerDisk(
@@ -155,7 +155,7 @@ public final class WorkerDisk {
             throw new StartupException(
                     "Cannot close the data directory " + options.directory().root() + ": " + e, e);
         }
-        return !disk.recovery().held().isEmpty();
+        return !disk.recovery.held().isEmpty();
     }
 
     private static Optional<WorkerDisk> attempt(Closeable lock, WorkerOptions options, LogListener listener)
@@ -298,26 +298,6 @@ public final class WorkerDisk {
     /** Resolves a name under {@code .quorate}. */
     Path internal(String name) {
         return directory.worker().resolve(name);
-    }
-
-    KeyValueStore store() {
-        return store;
-    }
-
-    LuceneSearch search() {
-        return search;
-    }
-
-    SharedLog log() {
-        return log;
-    }
-
-    Recovery recovery() {
-        return recovery;
-    }
-
-    long lastSequence() {
-        return lastSequence;
     }
 
     /** Durably records that the cluster has registered this incarnation. */

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkerLoop implements StoreExecutor.Core {
     private final Vertx vertx;
     private final Context context;
-    private final WorkerCore core;
+    final WorkerCore core;
     private final WorkerDisk disk;
     private final RequestIds requestIds;
 
@@ -119,10 +119,6 @@ final class WorkerLoop implements StoreExecutor.Core {
 
     Now now() {
         return Clock.SYSTEM.now();
-    }
-
-    WorkerCore core() {
-        return core;
     }
 
     /** The total number of effects. While it does not change, the core is nearly idle. */
@@ -234,7 +230,7 @@ final class WorkerLoop implements StoreExecutor.Core {
             for (Effect effect : effects) {
                 execute(effect, batcher, store, backups);
             }
-            disk.log().write();
+            disk.log.write();
             batcher.flush();
             backups.iterationEnded();
             publishMap();
@@ -257,7 +253,7 @@ final class WorkerLoop implements StoreExecutor.Core {
     private void execute(Effect effect, MessageBatcher out, StoreExecutor executor, WorkerBackups workerBackups) {
         switch (effect) {
             case Effect.Persist persist -> persist(persist);
-            case Effect.ReleaseLog release -> disk.log().release(release.belowSequence());
+            case Effect.ReleaseLog release -> disk.log.release(release.belowSequence());
             case Effect.SendRequest send -> out.request(send.worker(), send.request());
             case Effect.BackUp committed -> workerBackups.uploader.add(committed.partition(), committed.entry());
             case Effect.ReportCommitPosition report -> workerBackups.reportCommitPosition(report);
@@ -309,7 +305,7 @@ final class WorkerLoop implements StoreExecutor.Core {
     private void persist(Effect.Persist persist) {
         writer.clear();
         LogRecordCodecV1.write(writer, persist.record());
-        long sequence = disk.log().append(writer.asBuffer());
+        long sequence = disk.log.append(writer.asBuffer());
         if (sequence != persist.sequence()) {
             throw new IllegalStateException(
                     "The log assigned sequence number " + sequence + ", but the core expected " + persist.sequence());

@@ -110,16 +110,16 @@ final class WorkerNode implements Supervisor.Instance {
                         options.memory().spareBytes()),
                 Rules.STANDARD,
                 LeaderCommands.ENGINE,
-                disk.lastSequence(),
-                disk.recovery(),
+                disk.lastSequence,
+                disk.recovery,
                 Clock.SYSTEM.now());
-        core.attach(disk.search());
+        core.attach(disk.search);
         this.health = new WorkerHealth(
                 new HealthMonitor(id(), core, Clock.SYSTEM.now()),
                 new WorkerRedisConfig(options.config().redis()));
         this.loop = new WorkerLoop(vertx, context, core, disk, this::fatal);
         this.store = new StoreExecutor(
-                id(), disk.store(), loop, Clock.SYSTEM, options.config().redis().scriptSteps());
+                id(), disk.store, loop, Clock.SYSTEM, options.config().redis().scriptSteps());
         this.monitor = new ResourceMonitor(vertx, loop, disk, store, options, health);
         this.audit = new AuditLog(
                 options.directory().audit(), options.node().config().security().audit());
@@ -188,7 +188,7 @@ final class WorkerNode implements Supervisor.Instance {
             if (started != null) {
                 started.close();
             }
-            disk.search().close();
+            disk.search.close();
             store.close();
             disk.close();
         } catch (IOException | InterruptedException e) {
@@ -219,14 +219,14 @@ final class WorkerNode implements Supervisor.Instance {
                 .createState(id(), scripts, options.config().redis().rewrites(), unsentBytes);
         events.attach(shared.peers());
         var environment = new WorkerRedisEnvironment(
-                disk.store(),
+                disk.store,
                 authenticator,
                 shared,
                 health.redis,
                 service::map,
                 options.process().snapshots(),
                 MessageAssembler.maxMessageBytes(unsentBytes));
-        loop.core().attach(environment);
+        loop.core.attach(environment);
         store.tasks.attach(environment);
         ClientServers created = new ClientServers(
                 vertx, context, service, options, secure, activity, authenticator, shared, parameters);
@@ -248,7 +248,7 @@ final class WorkerNode implements Supervisor.Instance {
                 () -> options.node().software(secure),
                 new Registration(disk, authenticator, secure, this::serveIfFurtherLoop, onFailure, this::fatal));
         heartbeats = sender;
-        HealthProbes probes = new HealthProbes(vertx, health.monitor, opened, disk.log(), sender::sendNow);
+        HealthProbes probes = new HealthProbes(vertx, health.monitor, opened, disk.log, sender::sendNow);
         events.start(sender, probes);
         loop.afterIteration(() -> {
             sender.checkForChanges();
@@ -260,7 +260,7 @@ final class WorkerNode implements Supervisor.Instance {
         batcher.attach(events.startTransfers(context, opened));
         backups = new WorkerBackups(loop, disk, store, options, opened);
         loop.start(batcher, store, backups, sender::sendNow);
-        store.findIndexes(loop.core().replicas().stream()
+        store.findIndexes(loop.core.replicas().stream()
                 .map(replica -> replica.partition)
                 .toList());
         monitor.start(activity::tick);
@@ -308,7 +308,7 @@ final class WorkerNode implements Supervisor.Instance {
 
     /** Call on the event loop. */
     boolean canRoute() {
-        return loop.core().map().partitions() > 0 && health.redis.isKnown() && authenticator.isSettled();
+        return loop.core.map().partitions() > 0 && health.redis.isKnown() && authenticator.isSettled();
     }
 
     /** Returns empty if Redis is disabled. Call on the event loop. */

@@ -81,7 +81,7 @@ class HeartbeatSenderTest {
                     Rules.STANDARD,
                     LeaderCommands.ENGINE,
                     0,
-                    disk.recovery(),
+                    disk.recovery,
                     Clock.SYSTEM.now());
             CompletableFuture<Throwable> fatal = new CompletableFuture<>();
             var sender = new HeartbeatSender(

@@ -59,7 +59,7 @@ class WorkerDiskTest {
     void aWorkerWithACorruptStoreQuarantinesItAndStartsEmpty(@TempDir Path directory) throws Exception {
         WorkerDisk first = open(directory);
         Member before = first.member();
-        first.store().write(ReplicaMeta.dropped(3, 0, 7), List.of());
+        first.store.write(ReplicaMeta.dropped(3, 0, 7), List.of());
         first.close();
         Path own = directory.resolve(".quorate");
         try (Stream<Path> files = Files.list(own.resolve("rocksdb"))) {
@@ -73,7 +73,7 @@ class WorkerDiskTest {
 
         assertThat(second.member().worker()).isEqualTo("w1");
         assertThat(second.member()).isNotEqualTo(before);
-        assertThat(second.store().replicas()).isEmpty();
+        assertThat(second.store.replicas()).isEmpty();
         second.close();
         try (Stream<Path> files = Files.list(own)) {
             assertThat(files.filter(file -> file.toString().contains("aside-" + before.disk())))
