@@ -10,7 +10,6 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
-import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
@@ -23,6 +22,7 @@ import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.core.message.PartitionReport;
+import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.port.AccessService;
 import io.quorate.core.port.Gate;
 import io.quorate.core.port.WorkerService;
@@ -55,45 +55,24 @@ import java.util.stream.IntStream;
 /**
  * The service behind a worker's HTTP and Redis servers: authorizes and audits requests, and passes them to the core.
  */
-final class LocalWorkerService implements WorkerService {
+record LocalWorkerService(
+        WorkerLoop loop,
+        StoreExecutor store,
+        Supplier<Identity> identity,
+        WorkerHealth health,
+        SecureLinks secure,
+        AccessService access,
+        WorkerActivity observer,
+        ResourceMonitor monitor,
+        Caller caller)
+        implements WorkerService {
     private static final long COUNT_TIMEOUT_MILLIS = 1_000;
-
-    private final WorkerLoop loop;
-    private final StoreExecutor store;
-    private final Supplier<Identity> identity;
-    private final WorkerHealth health;
-    private final SecureLinks secure;
-    private final AccessService access;
-    private final WorkerActivity activity;
-    private final ResourceMonitor monitor;
-    private final Caller caller;
-
-    LocalWorkerService(
-            WorkerLoop loop,
-            StoreExecutor store,
-            Supplier<Identity> identity,
-            WorkerHealth health,
-            SecureLinks secure,
-            AccessService access,
-            WorkerActivity activity,
-            ResourceMonitor monitor,
-            Caller caller) {
-        this.loop = loop;
-        this.store = store;
-        this.identity = identity;
-        this.health = health;
-        this.secure = secure;
-        this.access = access;
-        this.activity = activity;
-        this.monitor = monitor;
-        this.caller = caller;
-    }
 
     @Override
     public WorkerService as(Caller other) {
         return other.equals(caller)
                 ? this
-                : new LocalWorkerService(loop, store, identity, health, secure, access, activity, monitor, other);
+                : new LocalWorkerService(loop, store, identity, health, secure, access, observer, monitor, other);
     }
 
     @Override
@@ -104,7 +83,7 @@ final class LocalWorkerService implements WorkerService {
             // A sample copies all keys of its command.
             if (!(request instanceof ClientRequest.Redis(RedisBatch batch))
                     || batch.atomicCommands().getFirst().argumentCount() <= RedisLimits.SMALL_ARGUMENTS) {
-                activity.count(request);
+                observer.count(request);
             }
             loop.request(
                     caller.user(),
@@ -216,7 +195,7 @@ final class LocalWorkerService implements WorkerService {
         if (!run.isAllowedBy(access.of(caller))) {
             return WorkerService.super.block(request, timeoutMillis, callback);
         }
-        activity.count(run);
+        observer.count(run);
         return loop.block(
                 caller.user(),
                 request,
@@ -251,12 +230,12 @@ final class LocalWorkerService implements WorkerService {
 
     @Override
     public WorkerSample sample() {
-        return activity.sample();
+        return observer.sample();
     }
 
     @Override
     public Activity activity() {
-        return activity.recent();
+        return observer.recent();
     }
 
     RedisConfig redisConfig() {
