@@ -14,7 +14,6 @@ import io.quorate.node.telemetry.Telemetry;
 import io.quorate.node.wiring.controller.ControllerMeters;
 import io.quorate.node.wiring.controller.ControllerMetrics;
 import io.quorate.node.wiring.stats.WorkerMeters;
-import io.quorate.node.wiring.stats.WorkerStats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,7 +139,7 @@ class ManualMetricsTest {
                             List.of(new AdminApi.Database(
                                     1, Optional.of(0), Optional.of(1L), Optional.of(1L), 1 << 20, "noeviction")),
                             Survival.EMPTY)));
-            WorkerMeters.bind(telemetry, () -> WorkerStats.NONE);
+            WorkerMeters.bind(telemetry, Optional::empty);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);
             telemetry.snapshots(Instant::now, () -> 0);

@@ -239,14 +239,9 @@ public final class WorkerRedis {
         return settings.discovery();
     }
 
-    /** The number of pops that this worker has undone. Thread-safe. */
-    public long redelivered() {
-        return shared.redelivery().redelivered();
-    }
-
-    /** The number of those whose elements it has moved aside. Thread-safe. */
-    public long undelivered() {
-        return shared.redelivery().undelivered();
+    /** Other threads may read only its counters. */
+    public Redelivery redelivery() {
+        return shared.redelivery();
     }
 
     private void tick() {

@@ -48,7 +48,7 @@ class ClusterPortTest {
         assertThat(workers.keyspace.records).isEmpty();
 
         assertThat(call("SET b 1")).isEqualTo("+OK");
-        assertThat(workers.settings("w1").discovery().forwarded()).isZero();
+        assertThat(workers.settings("w1").discovery().forwarded.sum()).isZero();
         client.send("MULTI", "GET b", "GET a");
         assertThat(client.replies()).isEqualTo("+OK +QUEUED +QUEUED");
     }
@@ -62,7 +62,7 @@ class ClusterPortTest {
         assertThat(call("INCR b")).isEqualTo("-MOVED 3300 h2:3");
         workers.peers.kill("w2");
         assertThat(call("INCR b")).isEqualTo(":2");
-        assertThat(workers.settings("w1").discovery().forwarded()).isEqualTo(2);
+        assertThat(workers.settings("w1").discovery().forwarded.sum()).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -52,23 +53,27 @@ public final class Telemetry implements AutoCloseable {
                 new CommandLatencies(BUCKETS),
                 new AtomicBoolean());
         registry.getPrometheusRegistry().register(latencies);
-        Gauge.builder("quorate.build.info", () -> 1)
-                .description("Always 1; the labels give the version and feature level.")
-                .tags("version", software.version(), "level", Integer.toString(software.level()))
-                .register(registry);
+        gauge(
+                "quorate.build.info",
+                "Always 1; the labels give the version and feature level.",
+                () -> 1,
+                "version",
+                software.version(),
+                "level",
+                Integer.toString(software.level()));
         clientConnections(DescriptorBudget.PROCESS);
     }
 
     private void clientConnections(DescriptorBudget budget) {
-        Gauge.builder("quorate.client.connections", budget::clients)
-                .description("Open client connections on all ports of this process.")
-                .register(registry);
-        Gauge.builder("quorate.client.connections.limit", budget::maxClients)
-                .description("Client connections that the process's limit on file descriptors allows.")
-                .register(registry);
-        FunctionCounter.builder("quorate.client.connections.rejected", budget, DescriptorBudget::rejected)
-                .description("Connections to this process that arrived beyond a limit on connections.")
-                .register(registry);
+        gauge("quorate.client.connections", "Open client connections on all ports of this process.", budget::clients);
+        gauge(
+                "quorate.client.connections.limit",
+                "Client connections that the process's limit on file descriptors allows.",
+                budget::maxClients);
+        counter(
+                "quorate.client.connections.rejected",
+                "Connections to this process that arrived beyond a limit on connections.",
+                budget::rejected);
     }
 
     private Telemetry(PrometheusMeterRegistry registry, Tags tags, CommandLatencies latencies, AtomicBoolean scraped) {
@@ -83,35 +88,44 @@ public final class Telemetry implements AutoCloseable {
         return new Telemetry(registry, Tags.of("loop", Integer.toString(number)), latencies, scraped);
     }
 
-    /** The labels that this view adds. */
-    public Tags tags() {
-        return tags;
+    /** @param labels names and values, to which those of this view are added */
+    public void gauge(String name, String description, Supplier<Number> value, String... labels) {
+        Gauge.builder(name, value)
+                .description(description)
+                .tags(tags.and(labels))
+                .register(registry);
+    }
+
+    public void counter(String name, String description, DoubleSupplier total, String... labels) {
+        FunctionCounter.builder(name, registry, _ -> total.getAsDouble())
+                .description(description)
+                .tags(tags.and(labels))
+                .register(registry);
     }
 
     /** Registers {@code quorate_tls_certificate_end_time_seconds} for the certificate presented to clients. */
     public void certificate(Supplier<Instant> expiry) {
-        Gauge.builder(
-                        "quorate.tls.certificate.end.time.seconds",
-                        () -> expiry.get().getEpochSecond())
-                .description("Expiry time of the TLS certificate, in Unix seconds.")
-                .register(registry);
+        gauge(
+                "quorate.tls.certificate.end.time.seconds",
+                "Expiry time of the TLS certificate, in Unix seconds.",
+                () -> expiry.get().getEpochSecond());
     }
 
     /** Registers {@code quorate_open}. */
     public void open(BooleanSupplier isOpen) {
-        Gauge.builder("quorate.open", () -> isOpen.getAsBoolean() ? 1 : 0)
-                .description("1 if this node is reachable from other machines without authentication.")
-                .register(registry);
+        gauge(
+                "quorate.open",
+                "1 if this node is reachable from other machines without authentication.",
+                () -> isOpen.getAsBoolean() ? 1 : 0);
     }
 
     /** Registers the metrics of a node's RDB snapshots. */
     public void snapshots(Supplier<Instant> lastSave, LongSupplier failures) {
-        Gauge.builder("quorate.rdb.last.save.time.seconds", () -> lastSave.get().getEpochSecond())
-                .description("Unix time at which this node wrote its RDB file, or else started.")
-                .register(registry);
-        FunctionCounter.builder("quorate.rdb.save.failures", registry, _ -> failures.getAsLong())
-                .description("Saves of this node's RDB file that have failed.")
-                .register(registry);
+        gauge(
+                "quorate.rdb.last.save.time.seconds",
+                "Unix time at which this node wrote its RDB file, or else started.",
+                () -> lastSave.get().getEpochSecond());
+        counter("quorate.rdb.save.failures", "Saves of this node's RDB file that have failed.", failures::getAsLong);
     }
 
     /** Updates {@code quorate_http_requests_seconds}. */

@@ -21,12 +21,12 @@ public final class NodeLink {
         record Accepted() implements Contact {}
     }
 
-
     /** Completes when the worker has learned that its cluster has another node. */
     public final CompletableFuture<Boolean> hasOthers = new CompletableFuture<>();
 
     /** Completes when a client has sent SHUTDOWN. */
     public final CompletableFuture<Boolean> shutdownRequested = new CompletableFuture<>();
+
     private volatile Consumer<List<String>> controllersListener = _ -> {};
     private volatile Contact contact = new Contact.None("none has ended");
     private volatile Optional<NodeController> controller = Optional.empty();

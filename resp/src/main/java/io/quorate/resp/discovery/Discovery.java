@@ -73,8 +73,12 @@ public final class Discovery {
     private final Map<String, Node> announcedMasters = new HashMap<>();
     private final Map<String, Node> announcedReplicas = new HashMap<>();
     private final Set<String> announcedDown = new HashSet<>();
-    private final LongAdder forwarded = new LongAdder();
-    private final LongAdder switches = new LongAdder();
+
+    /** Any thread may read this counter, the next one and {@link #isCutOff()}. */
+    public final LongAdder forwarded = new LongAdder();
+
+    public final LongAdder switches = new LongAdder();
+
     private ClusterMap map = ClusterMap.EMPTY;
     private long mapTicks;
     private boolean isDemoted;
@@ -335,15 +339,6 @@ public final class Discovery {
                 || !LoopId.shareProcess(route.leader().get().worker(), self.id())) {
             forwarded.add(commands);
         }
-    }
-
-    /** Thread-safe, like {@link #switches} and {@link #isCutOff}. */
-    public long forwarded() {
-        return forwarded.sum();
-    }
-
-    public long switches() {
-        return switches.sum();
     }
 
     public boolean isCutOff() {

@@ -39,8 +39,13 @@ public final class Redelivery {
     private final Map<Database, DeliveryTracker> trackers = new TreeMap<>();
 
     private final LongSupplier nanos;
-    private final LongAdder redelivered = new LongAdder();
-    private final LongAdder undelivered = new LongAdder();
+
+    /** The pops that this worker has undone. */
+    public final LongAdder redelivered = new LongAdder();
+
+    /** Those whose elements it has moved aside. */
+    public final LongAdder undelivered = new LongAdder();
+
     private long polledMillis;
 
     /** That with which the databases of REDELIVER have got their trackers. */
@@ -157,16 +162,6 @@ public final class Redelivery {
     /** Whether a confirmation has not been committed yet. */
     public boolean isConfirming() {
         return trackers.values().stream().anyMatch(DeliveryTracker::isConfirming);
-    }
-
-    /** The number of pops that this worker has undone. Thread-safe. */
-    public long redelivered() {
-        return redelivered.sum();
-    }
-
-    /** The number of those whose elements it has moved aside. Thread-safe. */
-    public long undelivered() {
-        return undelivered.sum();
     }
 
     long nowMillis() {

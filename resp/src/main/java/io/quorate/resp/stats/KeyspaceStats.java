@@ -10,12 +10,14 @@ public final class KeyspaceStats {
     public final LongAdder evictions = new LongAdder();
     public final LongAdder partitionLocks = new LongAdder();
 
+    /** The changes of keys that any replica has applied. */
+    public final LongAdder changes = new LongAdder();
+
     private long hits;
     private long misses;
     private long expiredKeys;
     private long expiredFields;
     private long evictedKeys;
-    private final LongAdder changes = new LongAdder();
 
     public void lookedUp(long found, long missing) {
         hits += found;
@@ -30,16 +32,6 @@ public final class KeyspaceStats {
     public void evicted(long keys) {
         evictedKeys += keys;
         evictions.add(keys);
-    }
-
-    /** Counts the changes that any replica has applied. They are never reset. */
-    public void changed(int keys) {
-        changes.add(keys);
-    }
-
-    /** Thread-safe. */
-    public long changes() {
-        return changes.sum();
     }
 
     public void reset() {

@@ -1,7 +1,5 @@
 package io.quorate.node.wiring.stats;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.quorate.core.activity.MigrationState;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.worker.ReplicaTotals;
@@ -25,19 +23,13 @@ import java.util.stream.Stream;
  *
  * @param <T> the part of the statistics that the metrics of an instance read. They are 0 while it is absent.
  */
-public final class WorkerMeters<T> {
-    private final Telemetry telemetry;
-    private final Supplier<Optional<T>> source;
-
-    private WorkerMeters(Telemetry telemetry, Supplier<Optional<T>> source) {
-        this.telemetry = telemetry;
-        this.source = source;
-    }
-
-    /** The statistics are read at each scrape. */
-    public static void bind(Telemetry telemetry, Supplier<WorkerStats> stats) {
-        WorkerMeters<WorkerStats> all = new WorkerMeters<>(telemetry, () -> Optional.of(stats.get()));
-        WorkerMeters<WorkerStats.Sample> sample = all.part(WorkerStats::sample);
+public record WorkerMeters<T>(Telemetry telemetry, Supplier<Optional<T>> source) {
+    /** The statistics are read at each scrape. They are empty while the worker is not running. */
+    public static void bind(Telemetry telemetry, Supplier<Optional<WorkerStats>> stats) {
+        WorkerMeters<WorkerStats> all = new WorkerMeters<>(telemetry, stats);
+        WorkerMeters<WorkerStats.Sample> sample = new WorkerMeters<>(
+                telemetry,
+                () -> Optional.of(stats.get().map(WorkerStats::sample).orElse(WorkerStats.Sample.NONE)));
         bindWorker(all);
         bindSample(sample);
         bindReplicas(sample.part(WorkerStats.Sample::totals));
@@ -46,7 +38,7 @@ public final class WorkerMeters<T> {
         bindIndexes(sample.part(WorkerStats.Sample::indexes));
         bindStore(all.part(WorkerStats::store));
         bindClients(all.part(WorkerStats::clients));
-        bindRedisServer(new WorkerMeters<>(telemetry, () -> stats.get().redis()));
+        bindRedisServer(new WorkerMeters<>(telemetry, () -> stats.get().flatMap(WorkerStats::redis)));
         bindLeaders(all.part(WorkerStats::leaders));
         bindMigrations(all.part(WorkerStats::migrations));
         bindPubSub(all.part(WorkerStats::pubSub));
@@ -247,11 +239,11 @@ public final class WorkerMeters<T> {
         meters.counter(
                 "quorate.redis.redelivered",
                 "Pops that this worker undid because their replies may not have arrived.",
-                WorkerRedis::redelivered);
+                server -> server.redelivery().redelivered.sum());
         meters.counter(
                 "quorate.redis.undelivered",
                 "Pops that were undone too often, whose elements this worker moved to another key.",
-                WorkerRedis::undelivered);
+                server -> server.redelivery().undelivered.sum());
         meters.gauge(
                 "quorate.redis.tracking.clients",
                 "Number of Redis connections with client-side caching.",
@@ -263,11 +255,11 @@ public final class WorkerMeters<T> {
         meters.counter(
                 "quorate.redis.forwarded",
                 "Redis commands of this worker's clients for partitions that it did not lead.",
-                server -> server.discovery().forwarded());
+                server -> server.discovery().forwarded.sum());
         meters.counter(
                 "quorate.redis.master.switches",
                 "Changes of a Sentinel master that this worker has announced.",
-                server -> server.discovery().switches());
+                server -> server.discovery().switches.sum());
         meters.gauge(
                 "quorate.redis.cut.off",
                 "1 while this worker refuses Redis connections because it cannot reach most partitions.",
@@ -349,18 +341,10 @@ public final class WorkerMeters<T> {
     }
 
     private void gauge(String name, String description, ToDoubleFunction<T> value, String... tags) {
-        Gauge.builder(name, () -> read(value))
-                .tags(tags)
-                .description(description)
-                .tags(telemetry.tags())
-                .register(telemetry.registry());
+        telemetry.gauge(name, description, () -> read(value), tags);
     }
 
     private void counter(String name, String description, ToDoubleFunction<T> value, String... tags) {
-        FunctionCounter.builder(name, telemetry.registry(), _ -> read(value))
-                .tags(tags)
-                .description(description)
-                .tags(telemetry.tags())
-                .register(telemetry.registry());
+        telemetry.counter(name, description, () -> read(value), tags);
     }
 }

@@ -50,29 +50,18 @@ public record WorkerStats(
             LogStats log,
             TransactionCounts.Totals transactions,
             LuceneSearch.Usage indexes,
-            ReplicaIndexes.Lag indexLag) {}
-
-    /** The statistics before the first sample. */
-    public static final WorkerStats NONE = new WorkerStats(
-            new Sample(
-                    ReplicaTotals.NONE,
-                    0,
-                    -1,
-                    false,
-                    0,
-                    0,
-                    new LogStats(0, 0, 0, 0, 0),
-                    TransactionCounts.Totals.NONE,
-                    LuceneSearch.Usage.NONE,
-                    ReplicaIndexes.Lag.NONE),
-            new WatchMetrics(),
-            new ClientMemory.Usage(0, 0, 0, 0, 0),
-            Optional.empty(),
-            0,
-            0,
-            0,
-            new KeyspaceStats(),
-            MigrationState.NONE,
-            new PubSubMetrics(),
-            StoreStats.NONE);
+            ReplicaIndexes.Lag indexLag) {
+        /** Stands in for the first sample. */
+        public static final Sample NONE = new Sample(
+                ReplicaTotals.NONE,
+                0,
+                -1,
+                false,
+                0,
+                0,
+                new LogStats(0, 0, 0, 0, 0),
+                TransactionCounts.Totals.NONE,
+                LuceneSearch.Usage.NONE,
+                ReplicaIndexes.Lag.NONE);
+    }
 }

@@ -9,6 +9,4 @@ import io.quorate.core.activity.CacheUsage;
  * @param bytesRead bytes scrubbed since startup
  * @param scrubbedAtMillis the wall-clock time at which the last scrub completed, or 0
  */
-public record StoreStats(int corrupted, long bytesRead, long scrubbedAtMillis, CacheUsage cache) {
-    public static final StoreStats NONE = new StoreStats(0, 0, 0, CacheUsage.NONE);
-}
+public record StoreStats(int corrupted, long bytesRead, long scrubbedAtMillis, CacheUsage cache) {}

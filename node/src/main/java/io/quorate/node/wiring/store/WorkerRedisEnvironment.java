@@ -151,7 +151,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
 
     @Override
     public void changed(int keys) {
-        shared.keyspace().changed(keys);
+        shared.keyspace().changes.add(keys);
     }
 
     @Override

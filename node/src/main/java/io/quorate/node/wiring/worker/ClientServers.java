@@ -97,7 +97,7 @@ final class ClientServers {
                                 task -> context.runOnContext(_ -> task.run()),
                                 service,
                                 service::redisConfig,
-                                shared.keyspace()::changes,
+                                shared.keyspace().changes::sum,
                                 this::stopClients));
     }
 

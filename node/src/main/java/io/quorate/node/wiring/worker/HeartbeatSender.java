@@ -192,8 +192,7 @@ final class HeartbeatSender {
                 && unreachable.isEmpty()
                 && stalled.isEmpty();
         long quietMillis = schedule.sent(loop.core, idle, loop.now());
-        List<PartitionReport> reports =
-                fullReport ? loop.core.reports.takeAll() : loop.core.reports.take(MAX_REPORTS);
+        List<PartitionReport> reports = fullReport ? loop.core.reports.takeAll() : loop.core.reports.take(MAX_REPORTS);
         sequence++;
         return new Heartbeat(
                 self.worker(),

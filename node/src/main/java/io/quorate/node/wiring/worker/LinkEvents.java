@@ -99,8 +99,7 @@ final class LinkEvents implements PeerEvents, LargeMessageTransfers.Host {
             LOG.warn("Ignoring a message from worker {} that only controllers may send.", from.id());
             return;
         }
-        if (probes != null
-                && probes.handle(from.id(), message, loop.core.map().version())) {
+        if (probes != null && probes.handle(from.id(), message, loop.core.map().version())) {
             return;
         }
         switch (message) {

@@ -75,7 +75,7 @@ final class ResourceMonitor {
     private Compaction compaction = Compaction.NONE;
     private long checkpointNanos = System.nanoTime();
     private long discardNanos = System.nanoTime();
-    private volatile WorkerStats.Sample stats = WorkerStats.NONE.sample();
+    private volatile WorkerStats.Sample stats = WorkerStats.Sample.NONE;
 
     ResourceMonitor(
             Vertx vertx,
@@ -174,8 +174,7 @@ final class ResourceMonitor {
         reclaimChecksLeft = low ? RECLAIM_CHECKS : Math.max(0, reclaimChecksLeft - 1);
         disk.store.diskSpace(freeBytes, reclaimChecksLeft > 0);
         disk.log.retainSpares(reclaimChecksLeft > 0 || disk.store.isCompacting() ? 0 : checkpointLogBytes());
-        boolean full =
-                !disk.log.hasCapacity() || logBytes() > options.config().logMaxBytes();
+        boolean full = !disk.log.hasCapacity() || logBytes() > options.config().logMaxBytes();
         loop.input(core -> {
             core.backpressure().disk(space, full);
             core.backpressure().compactionBacklog(disk.store.compactionBacklog());

@@ -77,8 +77,7 @@ final class WorkerActivity {
 
     WorkerService.Activity recent() {
         Now now = loop.now();
-        return new WorkerService.Activity(
-                hotKeys.rates(now.monotonicNanos()), loop.core.slowRequests(now));
+        return new WorkerService.Activity(hotKeys.rates(now.monotonicNanos()), loop.core.slowRequests(now));
     }
 
     WorkerSample sample() {
@@ -101,7 +100,9 @@ final class WorkerActivity {
                         now.cachedScripts(),
                         Optional.of(now.clients().bytes()),
                         Optional.of(now.longRequests()),
-                        Optional.of(redis.map(WorkerRedis::redelivered).orElse(0L)),
+                        Optional.of(redis.map(server ->
+                                        server.redelivery().redelivered.sum())
+                                .orElse(0L)),
                         Optional.of(redis.map(server -> (long) server.tracking().clients())
                                 .orElse(0L)),
                         Optional.of(now.migrations())),

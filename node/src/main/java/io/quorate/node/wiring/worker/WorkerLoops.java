@@ -8,7 +8,6 @@ import io.quorate.node.wiring.Release;
 import io.quorate.node.wiring.Service;
 import io.quorate.node.wiring.Supervisor;
 import io.quorate.node.wiring.stats.WorkerMeters;
-import io.quorate.node.wiring.stats.WorkerStats;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.tls.NodeTls;
 import io.vertx.core.Vertx;
@@ -53,8 +52,7 @@ public final class WorkerLoops implements Service {
                 loop.directory().root(),
                 onFailure -> WorkerNode.start(vertx, loop, own, onFailure),
                 onExit);
-        WorkerMeters.bind(
-                own, () -> supervisor.instance().map(WorkerNode::stats).orElse(WorkerStats.NONE));
+        WorkerMeters.bind(own, () -> supervisor.instance().flatMap(WorkerNode::stats));
         return supervisor;
     }
 

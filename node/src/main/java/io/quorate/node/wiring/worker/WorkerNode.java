@@ -135,7 +135,7 @@ final class WorkerNode implements Supervisor.Instance {
         this.activity = new WorkerActivity(
                 telemetry,
                 loop,
-                this::stats,
+                () -> stats().orElseThrow(),
                 secure::imminentExpiry,
                 options.directory().root(),
                 disk.identity().incarnation());
@@ -260,9 +260,8 @@ final class WorkerNode implements Supervisor.Instance {
         batcher.attach(events.startTransfers(context, opened));
         backups = new WorkerBackups(loop, disk, store, options, opened);
         loop.start(batcher, store, backups, sender::sendNow);
-        store.findIndexes(loop.core.replicas().stream()
-                .map(replica -> replica.partition)
-                .toList());
+        store.findIndexes(
+                loop.core.replicas().stream().map(replica -> replica.partition).toList());
         monitor.start(activity::tick);
         loop.onMapChange(map -> opened.addresses(options.peers(map)));
         sender.start();
@@ -295,10 +294,9 @@ final class WorkerNode implements Supervisor.Instance {
         onFailure.accept(new Failure.Fatal(String.valueOf(cause.getMessage())));
     }
 
-    /** Thread-safe. */
-    WorkerStats stats() {
-        ClientServers current = servers;
-        return current == null ? WorkerStats.NONE : current.stats(monitor.stats(), store);
+    /** Returns empty until the servers exist. Thread-safe. */
+    Optional<WorkerStats> stats() {
+        return Optional.ofNullable(servers).map(current -> current.stats(monitor.stats(), store));
     }
 
     /** Whether other machines have full, unauthenticated access. Call on the event loop. */
