@@ -89,7 +89,7 @@ public final class CommandFixture {
 
     /** Returns the events since the last call, each with its key. */
     public List<String> events() {
-        List<String> events = keyspace.changes().publications().stream()
+        List<String> events = keyspace.changes().publications.stream()
                 .skip(reportedEvents)
                 .map(event -> event.channel().toString().replace("__keyevent@1__:", "") + " " + event.message())
                 .toList();

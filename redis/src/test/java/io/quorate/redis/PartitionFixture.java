@@ -106,10 +106,10 @@ public final class PartitionFixture implements PartitionView, Budget.Allowance {
                 .pages()
                 .forEachChange((key, content) -> pages.compute(key, (_, _) -> content.isEmpty() ? null : content));
         keyspace.changes()
-                .droppedIds()
+                .droppedIds
                 .forEach(id -> pages.subMap(id, PageKeys.end(id)).clear());
         Revision revision = new Revision(1, ++serial);
-        keyspace.changes().usedKeys().stream()
+        keyspace.changes().usedKeys.stream()
                 .filter(UsedKey::isChanged)
                 .forEach(used -> keys.compute(
                         used.storedKey(),

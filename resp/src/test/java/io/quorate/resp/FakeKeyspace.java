@@ -284,13 +284,13 @@ final class FakeKeyspace implements WorkerService {
                         .removeIf(key -> keyspace.changes().cleared().contains(key)
                                 && partitioning.of(key) == request.partition());
                 keyspace.changes().pages().forEachChange(collectionPages::put);
-                for (UsedKey used : keyspace.changes().usedKeys()) {
+                for (UsedKey used : keyspace.changes().usedKeys) {
                     if (used.isChanged()) {
                         index++;
                         apply(used.write());
                     }
                 }
-                if (published.addAll(keyspace.changes().publications())) {
+                if (published.addAll(keyspace.changes().publications)) {
                     publishedIndex = ++index;
                 }
             }

@@ -56,9 +56,9 @@ public final class CompactSize {
 
     private static long ofRoots(StoredCollection collection) {
         CollectionType type = collection.type();
-        Bytes primary = collection.primary().root().content();
+        Bytes primary = collection.primary().root().content;
         return ofItems(primary, type == CollectionType.HASH || type == CollectionType.SET)
-                + ofItems(collection.secondary().root().content(), false)
+                + ofItems(collection.secondary().root().content, false)
                 + (type == CollectionType.ZSET
                         ? SKIP_LIST_BYTES * Math.max(0, collection.length() - MAX_PACKED_MEMBERS)
                         : 0);

@@ -29,13 +29,13 @@ final class Page {
     private static final int FIRST_OFFSET = 1;
     private static final int UNCOUNTED = -1;
 
-    private final Bytes data;
+    final Bytes content;
     private int entries = UNCOUNTED;
     private int cursorIndex;
     private int cursorOffset = FIRST_OFFSET;
 
-    private Page(Bytes data) {
-        this.data = data;
+    private Page(Bytes content) {
+        this.content = content;
     }
 
     static Page of(Bytes content) {
@@ -52,30 +52,26 @@ final class Page {
                 separator, new BytePacker(4).varint(number).varint(count).toBytes());
     }
 
-    Bytes content() {
-        return data;
-    }
-
     int bytes() {
-        return data.length();
+        return content.length();
     }
 
     long heapBytes() {
-        return OBJECT_BYTES + (long) data.length();
+        return OBJECT_BYTES + (long) content.length();
     }
 
     int height() {
-        return data.at(0);
+        return content.at(0);
     }
 
     boolean isLeaf() {
-        return data.at(0) == 0;
+        return content.at(0) == 0;
     }
 
     int entries() {
         if (entries == UNCOUNTED) {
             int count = cursorIndex;
-            for (int at = cursorOffset; at < data.length(); at = skipEntry(at)) {
+            for (int at = cursorOffset; at < content.length(); at = skipEntry(at)) {
                 count++;
             }
             entries = count;
@@ -85,11 +81,11 @@ final class Page {
 
     /** Whether an entry exists, for an index up to {@link #entries}. */
     boolean has(int index) {
-        return offset(index) < data.length();
+        return offset(index) < content.length();
     }
 
     boolean isLast(int index) {
-        return skipEntry(offset(index)) == data.length();
+        return skipEntry(offset(index)) == content.length();
     }
 
     /** Returns where an entry starts, or the end of the page for the index after the last. */
@@ -141,7 +137,7 @@ final class Page {
     }
 
     long count() {
-        return isLeaf() ? entries() : countUpTo(data.length());
+        return isLeaf() ? entries() : countUpTo(content.length());
     }
 
     private long countUpTo(int end) {
@@ -156,7 +152,7 @@ final class Page {
     /** Stores the children whose counts are in an inclusive range from an index on; returns the index after them. */
     int children(long minItems, long maxItems, long[] numbers, int from) {
         int next = from;
-        for (int at = FIRST_OFFSET; at < data.length(); at = skipString(at)) {
+        for (int at = FIRST_OFFSET; at < content.length(); at = skipString(at)) {
             at = skipString(at);
             long count = countOfValue(at);
             if (count >= minItems && count <= maxItems) {
@@ -169,10 +165,10 @@ final class Page {
     /** Passes views of the keys and values from {@code from} to {@code to}, exclusive, or to the end of the page. */
     void visit(int from, long to, BiConsumer<Bytes, Bytes> visitor) {
         int at = offset(from);
-        for (int index = from; index < to && at < data.length(); index++) {
+        for (int index = from; index < to && at < content.length(); index++) {
             int value = skipString(at);
             int end = skipString(value);
-            visitor.accept(data.view(skipVarint(at), value), data.view(skipVarint(value), end));
+            visitor.accept(content.view(skipVarint(at), value), content.view(skipVarint(value), end));
             at = end;
         }
     }
@@ -181,7 +177,7 @@ final class Page {
     void match(int from, long to, Bytes value, LongConsumer matches) {
         int at = offset(from);
         long first = value.wordAt(0, value.length());
-        for (int index = from; index < to && at < data.length(); index++) {
+        for (int index = from; index < to && at < content.length(); index++) {
             at = skipString(at);
             if (varint(at) == value.length() && compare(at, value, first) == 0) {
                 matches.accept(index);
@@ -198,10 +194,10 @@ final class Page {
     private int compare(int offset, Bytes other, long first) {
         int from = skipVarint(offset);
         int length = (int) varint(offset);
-        long own = data.wordAt(from, from + length);
+        long own = content.wordAt(from, from + length);
         long given = first;
         for (int at = Long.BYTES; own == given && at < Math.min(length, other.length()); at += Long.BYTES) {
-            own = data.wordAt(from + at, from + length);
+            own = content.wordAt(from + at, from + length);
             given = other.wordAt(at, other.length());
         }
         return own == given ? length - other.length() : Long.compareUnsigned(own, given);
@@ -210,7 +206,7 @@ final class Page {
     /** Returns the index of a key in a leaf whose keys are in no order, or -1. */
     int indexOf(Bytes key) {
         long first = key.wordAt(0, key.length());
-        for (int index = 0, at = FIRST_OFFSET; at < data.length(); index++, at = skipEntry(at)) {
+        for (int index = 0, at = FIRST_OFFSET; at < content.length(); index++, at = skipEntry(at)) {
             if (varint(at) == key.length() && compare(at, key, first) == 0) {
                 return moveCursor(index, at);
             }
@@ -220,23 +216,23 @@ final class Page {
 
     boolean hasKeyAt(int index, Bytes key) {
         int at = offset(index);
-        return at < data.length() && varint(at) == key.length() && data.hasAt(skipVarint(at), key);
+        return at < content.length() && varint(at) == key.length() && content.hasAt(skipVarint(at), key);
     }
 
     /** In a leaf, the first entry that is not less than the key. Otherwise the child that covers the key. */
     int search(Bytes key) {
         long first = key.wordAt(0, key.length());
         // A change mostly follows a lookup of the same key.
-        boolean resumes = cursorIndex > 0 && cursorOffset < data.length() && compare(cursorOffset, key, first) <= 0;
+        boolean resumes = cursorIndex > 0 && cursorOffset < content.length() && compare(cursorOffset, key, first) <= 0;
         int index = resumes ? cursorIndex : 0;
         int at = resumes ? cursorOffset : FIRST_OFFSET;
         if (isLeaf()) {
-            for (; at < data.length() && compare(at, key, first) < 0; at = skipEntry(at)) {
+            for (; at < content.length() && compare(at, key, first) < 0; at = skipEntry(at)) {
                 index++;
             }
         } else {
             for (int next = skipEntry(at);
-                    next < data.length() && compare(next, key, first) <= 0;
+                    next < content.length() && compare(next, key, first) <= 0;
                     next = skipEntry(next)) {
                 at = next;
                 index++;
@@ -248,7 +244,7 @@ final class Page {
     /** Whether a key that is not less than those of a child belongs to it. */
     boolean covers(int index, Bytes key) {
         int next = skipEntry(offset(index));
-        return next == data.length() || compare(next, key, key.wordAt(0, key.length())) > 0;
+        return next == content.length() || compare(next, key, key.wordAt(0, key.length())) > 0;
     }
 
     /**
@@ -261,7 +257,7 @@ final class Page {
             int value = skipString(at);
             int next = skipString(value);
             long end = start + countOfValue(value);
-            if (end > position || next == data.length()) {
+            if (end > position || next == content.length()) {
                 moveCursor(index, at);
                 return start;
             }
@@ -287,23 +283,23 @@ final class Page {
 
     /** Appends the entries from {@code from} to {@code to}, exclusive, to a page that is being built. */
     void copyTo(BytePacker packer, int from, int to) {
-        packer.raw(data, offset(from), offset(to));
+        packer.raw(content, offset(from), offset(to));
     }
 
     /** Like {@link #copyTo}, for all entries from {@code from} on. Returns the built page. */
     Page finish(BytePacker packer, int from) {
-        return new Page(packer.raw(data, offset(from), data.length()).toBytes());
+        return new Page(packer.raw(content, offset(from), content.length()).toBytes());
     }
 
     /** Returns this page with other entries in place of those from {@code from} to {@code to}. */
     Page splice(int from, int to, List<Item> items) {
         int start = offset(from);
         int end = offset(to);
-        BytePacker packer = new BytePacker(data.length() - (end - start) + bytesOf(items)).raw(data, 0, start);
+        BytePacker packer = new BytePacker(content.length() - (end - start) + bytesOf(items)).raw(content, 0, start);
         for (int index = 0; index < items.size(); index++) {
             packer.string(items.get(index).key()).string(items.get(index).value());
         }
-        return changed(packer.raw(data, end, data.length()), from, start);
+        return changed(packer.raw(content, end, content.length()), from, start);
     }
 
     /** What items take in a page. */
@@ -323,10 +319,10 @@ final class Page {
         int end = skipVarint(at);
         return BytePacker.sizeOf(count) == end - at
                 ? changed(
-                        new BytePacker(data.length())
-                                .raw(data, 0, at)
+                        new BytePacker(content.length())
+                                .raw(content, 0, at)
                                 .varint(count)
-                                .raw(data, end, data.length()),
+                                .raw(content, end, content.length()),
                         index,
                         start)
                 : splice(index, index + 1, List.of(reference(key(index), child(index), count)));
@@ -343,17 +339,17 @@ final class Page {
         int start = offset(from);
         int end = offset(to);
         Page part = new Page(new BytePacker(FIRST_OFFSET + end - start)
-                .raw(data, 0, FIRST_OFFSET)
-                .raw(data, start, end)
+                .raw(content, 0, FIRST_OFFSET)
+                .raw(content, start, end)
                 .toBytes());
         part.entries = to - from;
         return part;
     }
 
     Page concat(Page next) {
-        return new Page(new BytePacker(data.length() + next.data.length() - FIRST_OFFSET)
-                .raw(data)
-                .raw(next.data, FIRST_OFFSET, next.data.length())
+        return new Page(new BytePacker(content.length() + next.content.length() - FIRST_OFFSET)
+                .raw(content)
+                .raw(next.content, FIRST_OFFSET, next.content.length())
                 .toBytes());
     }
 
@@ -364,7 +360,7 @@ final class Page {
     /** Returns a copy, so that a reply does not keep the page in memory. */
     private Bytes string(int at) {
         int length = (int) varint(at);
-        return length == 0 ? Bytes.EMPTY : data.slice(skipVarint(at), skipVarint(at) + length);
+        return length == 0 ? Bytes.EMPTY : content.slice(skipVarint(at), skipVarint(at) + length);
     }
 
     private int skipEntry(int at) {
@@ -372,26 +368,26 @@ final class Page {
     }
 
     private int skipString(int at) {
-        int length = data.at(at);
+        int length = content.at(at);
         return length >= 0 ? at + 1 + length : skipVarint(at) + (int) longVarint(at);
     }
 
     private int skipVarint(int at) {
         int last = at;
-        while (data.at(last) < 0) {
+        while (content.at(last) < 0) {
             last++;
         }
         return last + 1;
     }
 
     private long varint(int at) {
-        return data.at(at) >= 0 ? data.at(at) : longVarint(at);
+        return content.at(at) >= 0 ? content.at(at) : longVarint(at);
     }
 
     private long longVarint(int at) {
-        long number = data.at(at) & 0x7F;
-        for (int last = at; data.at(last) < 0; last++) {
-            number |= (data.at(last + 1) & 0x7FL) << (7 * (last + 1 - at));
+        long number = content.at(at) & 0x7F;
+        for (int last = at; content.at(last) < 0; last++) {
+            number |= (content.at(last + 1) & 0x7FL) << (7 * (last + 1 - at));
         }
         return number;
     }

@@ -296,7 +296,7 @@ final class PageBuffer {
                 hold(-slot.page.heapBytes());
                 if (slot.isChanged && !id.isEmpty()) {
                     Bytes key = slot.key == null ? PageKeys.page(id, number) : slot.key;
-                    sink.write(id, key, isOversized(slot.page) ? writeChunks(slot.page, sink) : slot.page.content());
+                    sink.write(id, key, isOversized(slot.page) ? writeChunks(slot.page, sink) : slot.page.content);
                 }
             });
         }
@@ -347,7 +347,7 @@ final class PageBuffer {
         hold(page.bytes());
         for (int from = 0; from < page.bytes() && !source.isOverLimit(); from += Overflow.CHUNK_BYTES) {
             int to = Math.min(page.bytes(), from + Overflow.CHUNK_BYTES);
-            sink.write(id, PageKeys.page(id, nextNumber++), page.content().slice(from, to));
+            sink.write(id, PageKeys.page(id, nextNumber++), page.content.slice(from, to));
         }
         return overflow.encode();
     }

@@ -58,7 +58,7 @@ final class SizeEstimate {
         List<Page> read = new ArrayList<>();
         PageUnavailable.forEach(choose(all, samples), number -> read.add(pages.read(number)));
         scale *= (double) all.length / read.size();
-        read.forEach(page -> bytes += scale * measure(page.content()));
+        read.forEach(page -> bytes += scale * measure(page.content));
         return read;
     }
 

@@ -236,8 +236,8 @@ public final class StoredCollection {
         primary.shrinkRoot();
         secondary.shrinkRoot();
         pages.save(hasPages() ? (pages.id().isEmpty() ? newId.get() : pages.id()) : Bytes.EMPTY, sink);
-        Bytes first = primary.root().content();
-        Bytes second = secondary.root().content();
+        Bytes first = primary.root().content;
+        Bytes second = secondary.root().content;
         Bytes times = fieldTimes.encode();
         int version = !times.isEmpty() ? FieldTimes.VERSION : hasOverflows() ? OVERFLOW_VERSION : VERSION;
         // The exact size saves a copy. The version and isHashed take a byte each.

@@ -358,9 +358,9 @@ public final class Tree {
         long number = parent.child(index);
         List<SplitPage> parts = split(parent.key(index), after, growth);
         boolean keepsLast =
-                growth == Growth.START || parts.getLast().page().content().equals(before.content());
+                growth == Growth.START || parts.getLast().page().content.equals(before.content);
         int inPlaceIndex = keepsLast ? parts.size() - 1 : 0;
-        if (!parts.get(inPlaceIndex).page().content().equals(before.content())) {
+        if (!parts.get(inPlaceIndex).page().content.equals(before.content)) {
             pages.write(number, parts.get(inPlaceIndex).page());
         }
         List<Item> children = new ArrayList<>(parts.size());

@@ -82,7 +82,7 @@ final class TreeMerger {
         BytePacker packer = new BytePacker(page.bytes() + Page.bytesOf(page.isLeaf() ? items : List.of()))
                 .bigEndian(page.height(), 1);
         // A second cursor, so that both only move forward.
-        Page source = Page.of(page.content());
+        Page source = Page.of(page.content);
         int copied = 0;
         for (int from = 0, to; from < items.size(); from = to) {
             Item first = items.get(from);

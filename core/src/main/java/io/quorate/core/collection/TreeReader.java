@@ -118,7 +118,7 @@ public final class TreeReader implements Iterator<Item> {
     }
 
     private static ByteUnpacker entriesOf(Page leaf) {
-        return new ByteUnpacker(leaf.content()).skip(1);
+        return new ByteUnpacker(leaf.content).skip(1);
     }
 
     @Override

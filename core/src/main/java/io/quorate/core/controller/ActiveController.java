@@ -339,7 +339,7 @@ final class ActiveController {
 
     /** Updates the volatile state after a command was applied. */
     void applied(StateChanges changes, Now now, Consumer<ControllerEffect> effects) {
-        changes.acceptedStaleDisks().forEach(watermarks::forget);
+        changes.acceptedStaleDisks.forEach(watermarks::forget);
         for (String worker : changes.workers()) {
             reports.restarted(worker, now);
             if (state.worker(worker).isPresent()) {
@@ -424,8 +424,8 @@ final class ActiveController {
         List<MetadataRecord> records = batch.records();
         if (!records.isEmpty()) {
             events.proposed(batch);
-            reasonLog.add(batch.termReasons().values());
-            reasonLog.add(batch.moveReasons().values());
+            reasonLog.add(batch.termReasons.values());
+            reasonLog.add(batch.moveReasons.values());
             reasonLog.log(now, effects);
             long proposal = nextProposal.getAsLong();
             inFlight = Optional.of(proposal);

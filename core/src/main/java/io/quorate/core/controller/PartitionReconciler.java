@@ -63,7 +63,7 @@ final class PartitionReconciler {
         this.election = new Election(state, workers, rules);
         this.leaderMonitor = new LeaderMonitor(state, workers, election);
         this.replacement = new Replacement(state, workers, index, new BusyPartitions(), rules);
-        int unestablished = index.unestablished().cardinality();
+        int unestablished = index.unestablished.cardinality();
         state.partitions().values().forEach(partition -> track(partition, unestablished, now));
     }
 
@@ -84,7 +84,7 @@ final class PartitionReconciler {
 
     /** Marks the partitions that wait for a replacement worker or a repair slot. */
     void markPendingRepairsDirty() {
-        dirty.or(replacement.pendingRepairs());
+        dirty.or(replacement.pendingRepairs);
     }
 
     void markAllDirty() {
@@ -94,13 +94,13 @@ final class PartitionReconciler {
     /** Updates the index and the trackers after committed changes. */
     void applied(StateChanges changes, Now now) {
         state.partitions(changes.partitions()).forEach(this::index);
-        int unestablished = index.unestablished().cardinality();
+        int unestablished = index.unestablished.cardinality();
         state.partitions(changes.partitions()).forEach(partition -> track(partition, unestablished, now));
     }
 
     private void index(PartitionState partition) {
         int number = partition.partition();
-        boolean moved = index.repairs().get(number) || index.balances().get(number);
+        boolean moved = index.repairs.get(number) || index.balances.get(number);
         index.update(partition);
         if (moved && partition.move().isEmpty()) {
             markPendingRepairsDirty();
@@ -126,7 +126,7 @@ final class PartitionReconciler {
                 && unsettledCount == 0
                 && dirty.isEmpty()
                 && awaitingProposal.isEmpty()
-                && replacement.pendingRepairs().isEmpty();
+                && replacement.pendingRepairs.isEmpty();
     }
 
     /** Sends the directives for the dirty partitions, batched by worker. */

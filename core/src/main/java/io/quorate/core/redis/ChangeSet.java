@@ -19,9 +19,13 @@ import java.util.TreeSet;
 /** What an atomic command has done to its {@link Keyspace}. Nothing takes effect until the caller logs it. */
 public final class ChangeSet {
 
-    private final List<UsedKey> usedKeys;
-    private final List<Publication> publications = new ArrayList<>();
-    private final List<Bytes> droppedIds = new ArrayList<>(0);
+    /** The keys that the atomic command has used, changed or not, in the order of first use. */
+    public final List<UsedKey> usedKeys;
+
+    public final List<Publication> publications = new ArrayList<>();
+    /** The IDs of the collections whose pages no key owns any longer. */
+    public final List<Bytes> droppedIds = new ArrayList<>(0);
+
     PageOverlay pages;
     KeyRanges cleared = KeyRanges.NONE;
 
@@ -37,22 +41,8 @@ public final class ChangeSet {
         cleared = KeyRanges.NONE;
     }
 
-    /** The keys that the atomic command has used, changed or not, in the order of first use. */
-    public List<UsedKey> usedKeys() {
-        return usedKeys;
-    }
-
     public PageOverlay pages() {
         return pages;
-    }
-
-    /** The IDs of the collections whose pages no key owns any longer. */
-    public List<Bytes> droppedIds() {
-        return droppedIds;
-    }
-
-    public List<Publication> publications() {
-        return publications;
     }
 
     /** The stored keys that the atomic command has {@linkplain Keyspace#clear cleared}. */

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * The nodes of {@code quorate serve}: each worker has a controller that starts and crashes with it. Also executes the
@@ -150,20 +151,15 @@ public final class SimulatedNodes {
         return problem;
     }
 
-    private interface Change {
-        /** Returns the problem, if the change has no effect. */
-        Optional<String> apply();
-    }
-
-    /** Like a command, a change may still take effect after its controller has failed, but not once another is active. */
-    private void change(SimulatedController proposer, long epoch, GrowthStep step, Change change) {
+    /** A change returns its problem, if any. Like a command, it may take effect after its controller has failed, until another is active. */
+    private void change(SimulatedController proposer, long epoch, GrowthStep step, Supplier<Optional<String>> change) {
         changes.add(step);
         cluster.time.within(MIN_CHANGE_MICROS, MAX_CHANGE_MICROS, () -> {
             changes.remove(step);
             boolean isCurrent = group.epoch() == epoch;
             boolean isLate = group.epoch() == epoch + 1 && group.active().isEmpty() && cluster.time.chance(0.5);
             Optional<String> problem = (isCurrent || isLate) && group.hasMajority()
-                    ? change.apply()
+                    ? change.get()
                     : Optional.of("The controller is no longer active.");
             if (problem.isPresent() || isLate) {
                 cluster.coverage.record(

@@ -110,8 +110,8 @@ public final class RecentEvents {
 
     /** Stores the reasons of proposed changes, which become events only if they are committed. */
     public void proposed(MetadataBatch batch) {
-        termReasons.putAll(batch.termReasons());
-        moveReasons.putAll(batch.moveReasons());
+        termReasons.putAll(batch.termReasons);
+        moveReasons.putAll(batch.moveReasons);
     }
 
     public void applied(StateChanges changes, Workers workers, Now now) {

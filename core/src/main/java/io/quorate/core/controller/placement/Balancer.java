@@ -127,9 +127,9 @@ public final class Balancer {
 
     /** Whether every partition is established and needs no repair, and every worker with replicas is alive. */
     private boolean clusterIsStable() {
-        return index.unestablished().isEmpty()
-                && index.repairs().isEmpty()
-                && replacement.pendingRepairs().isEmpty()
+        return index.unestablished.isEmpty()
+                && index.repairs.isEmpty()
+                && replacement.pendingRepairs.isEmpty()
                 && state.workers().values().stream()
                         .allMatch(worker -> index.replicas(worker.id()) == 0 || workers.alive(worker.member()));
     }
@@ -179,7 +179,7 @@ public final class Balancer {
         List<LoadSpread.Transfer> transfers = new LoadSpread(state, workers, busy).transfers(stable);
         boolean needsReplica = transfers.stream()
                         .noneMatch(each -> each.partition().configuration().contains(each.to()))
-                && index.balances().isEmpty()
+                && index.balances.isEmpty()
                 && workers.degraded().isEmpty();
         for (LoadSpread.Transfer transfer : transfers) {
             PartitionState partition = transfer.partition();

@@ -22,9 +22,12 @@ public final class PartitionIndex {
 
     private final Map<Integer, PartitionState> indexed = new TreeMap<>();
     private final Map<String, WorkerLoad> loads = new LinkedHashMap<>();
-    private final BitSet unestablished = new BitSet();
-    private final BitSet repairs = new BitSet();
-    private final BitSet balances = new BitSet();
+    /** The partitions whose current term is not established. */
+    public final BitSet unestablished = new BitSet();
+
+    public final BitSet repairs = new BitSet();
+    /** The partitions with a rebalancing move. */
+    public final BitSet balances = new BitSet();
 
     public PartitionIndex(ClusterState state) {
         state.partitions().values().forEach(this::update);
@@ -85,19 +88,5 @@ public final class PartitionIndex {
 
     public int preferredLeaders(String worker) {
         return load(worker).preferredLeaders;
-    }
-
-    /** The partitions whose current term is not established. */
-    public BitSet unestablished() {
-        return unestablished;
-    }
-
-    public BitSet repairs() {
-        return repairs;
-    }
-
-    /** The partitions with a rebalancing move. */
-    public BitSet balances() {
-        return balances;
     }
 }

@@ -61,7 +61,7 @@ public final class Replacement {
     private Placement placement = new Placement(List.of(), List.of(), "");
 
     /** The partitions that need repair and wait for a worker or a repair slot. */
-    private final BitSet pendingRepairs = new BitSet();
+    public final BitSet pendingRepairs = new BitSet();
 
     public Replacement(
             ClusterState state, Workers workers, PartitionIndex index, BusyPartitions busy, ControllerRules rules) {
@@ -70,10 +70,6 @@ public final class Replacement {
         this.index = index;
         this.busy = busy;
         this.rules = rules;
-    }
-
-    public BitSet pendingRepairs() {
-        return pendingRepairs;
     }
 
     /** Returns the placement over the currently healthy workers. */
@@ -116,7 +112,7 @@ public final class Replacement {
      * keeps its slots.
      */
     private boolean haveRepairSlots(Configuration involved, PartitionState partition, MetadataBatch batch) {
-        return index.repairs().get(partition.partition())
+        return index.repairs.get(partition.partition())
                 || involved.members().stream()
                         .filter(workers::alive)
                         .map(Member::worker)

@@ -59,7 +59,7 @@ final class ReplicaBalancer {
         if (batch.isEmpty()) {
             balanceReplicas(stable, batch);
         }
-        if (batch.isEmpty() && index.balances().isEmpty()) {
+        if (batch.isEmpty() && index.balances.isEmpty()) {
             balanceLoops(stable, now, batch);
         }
     }
@@ -73,7 +73,7 @@ final class ReplicaBalancer {
     }
 
     boolean hasCapacity(MetadataBatch batch, int limit) {
-        return index.balances().cardinality() + batch.balances() + batch.starts() < limit;
+        return index.balances.cardinality() + batch.balances() + batch.starts() < limit;
     }
 
     static boolean isNearlyCaughtUp(PartitionState partition, Member member, PartitionTracker tracker) {

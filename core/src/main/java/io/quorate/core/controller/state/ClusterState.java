@@ -309,7 +309,7 @@ public final class ClusterState {
         if (accepted.basedOn() == mapVersion) {
             for (RegisteredWorker worker : accepted.workers()) {
                 watermarks.remove(worker.member());
-                changes.acceptedStaleDisks().add(worker.member());
+                changes.acceptedStaleDisks.add(worker.member());
                 put(worker, changes);
             }
         }

@@ -23,8 +23,11 @@ public final class MetadataBatch {
     private final List<LearnersChanged.LearnerChange> learnerChanges = new ArrayList<>();
 
     private final SortedMap<String, Integer> planned = new TreeMap<>();
-    private final Map<Integer, String> termReasons = new TreeMap<>();
-    private final Map<Integer, String> moveReasons = new TreeMap<>();
+    /** The reason for each new term, by partition. */
+    public final Map<Integer, String> termReasons = new TreeMap<>();
+    /** The reason for each started or aborted move, by partition. */
+    public final Map<Integer, String> moveReasons = new TreeMap<>();
+
     private final Map<String, Integer> repairs = new TreeMap<>();
     private int balances;
 
@@ -93,16 +96,6 @@ public final class MetadataBatch {
     /** Returns the number of terms that this batch starts. */
     public int starts() {
         return starts.size();
-    }
-
-    /** Returns the reason for each new term, by partition. */
-    public Map<Integer, String> termReasons() {
-        return termReasons;
-    }
-
-    /** Returns the reason for each started or aborted move, by partition. */
-    public Map<Integer, String> moveReasons() {
-        return moveReasons;
     }
 
     public boolean isEmpty() {

@@ -26,7 +26,9 @@ public final class StateChanges {
 
     private final BitSet partitions = new BitSet();
     private final SortedSet<String> workers = new TreeSet<>();
-    private final List<Member> acceptedStaleDisks = new ArrayList<>();
+    /** The stale disks that a salvage accepted. */
+    public final List<Member> acceptedStaleDisks = new ArrayList<>();
+
     private final Set<Part> parts = EnumSet.noneOf(Part.class);
 
     void add(Part part) {
@@ -35,11 +37,6 @@ public final class StateChanges {
 
     public boolean contains(Part part) {
         return parts.contains(part);
-    }
-
-    /** Returns the stale disks that a salvage accepted. */
-    public List<Member> acceptedStaleDisks() {
-        return acceptedStaleDisks;
     }
 
     public BitSet partitions() {

@@ -30,8 +30,8 @@ public interface ChangeSink {
         if (takesPagesFirst()) {
             addPages(changes);
         }
-        for (int index = 0; index < changes.usedKeys().size(); index++) {
-            UsedKey used = changes.usedKeys().get(index);
+        for (int index = 0; index < changes.usedKeys.size(); index++) {
+            UsedKey used = changes.usedKeys.get(index);
             if (used.isChanged()) {
                 Command write = used.write();
                 Optional<Record> before = Evaluation.isBlind(write) ? Optional.empty() : view.stored(write.key());
@@ -41,16 +41,16 @@ public interface ChangeSink {
         if (!takesPagesFirst()) {
             addPages(changes);
         }
-        for (Publication each : changes.publications()) {
+        for (Publication each : changes.publications) {
             var after = request.after().filter(last -> !hasPublished() && last.partition() != request.partition());
             addMessage(new Publication(each.channel(), each.message(), each.isShard(), after));
         }
     }
 
     private void addPages(ChangeSet changes) {
-        if (changes.pages().changes() > 0 || !changes.droppedIds().isEmpty()) {
+        if (changes.pages().changes() > 0 || !changes.droppedIds.isEmpty()) {
             changes.pages().forEachChange(this::addPage);
-            changes.droppedIds().forEach(id -> addPage(id, Bytes.EMPTY));
+            changes.droppedIds.forEach(id -> addPage(id, Bytes.EMPTY));
         }
     }
 }

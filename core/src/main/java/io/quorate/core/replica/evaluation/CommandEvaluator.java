@@ -138,7 +138,7 @@ public final class CommandEvaluator {
 
     /** Whether all keys that the atomic command has used are in its scope. One that it has found there needs no hash. */
     private boolean hasStayedIn(CommandEngine.Scope scope) {
-        List<UsedKey> used = keyspace.changes().usedKeys();
+        List<UsedKey> used = keyspace.changes().usedKeys;
         for (int index = 0; index < used.size(); index++) {
             UsedKey key = used.get(index);
             if (!key.isOnlyRead() && !scope.isInPartition().test(key.storedKey())) {

@@ -160,7 +160,7 @@ public final class LongEvaluation implements LongTask {
         if (!done.changes().cleared().isEmpty()) {
             return Result.unchanged(Errors.failure("ERR the flush has read too much; nothing was changed"));
         }
-        footprint.complete(done.changes().usedKeys());
+        footprint.complete(done.changes().usedKeys);
         Set<Database> databases = done.changes().databases(request.database());
         PartWriter parts = new PartWriter(start, partBytes, budget, view.createdIds);
         parts.addAll(done.changes(), view, request);

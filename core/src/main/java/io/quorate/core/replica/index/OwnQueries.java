@@ -74,7 +74,7 @@ public final class OwnQueries {
     @SuppressWarnings("ReferenceEquality")
     private List<Bytes> takeWrites(Keyspace keyspace) {
         List<Bytes> keys = new ArrayList<>();
-        for (UsedKey used : keyspace.changes().usedKeys()) {
+        for (UsedKey used : keyspace.changes().usedKeys) {
             Optional<Value> known = written.get(used.storedKey());
             if (known != null || used.isChanged()) {
                 Value value = used.write() instanceof Command.Put put ? put.value() : null;
@@ -84,7 +84,7 @@ public final class OwnQueries {
                 }
             }
         }
-        keyspace.budget().charge(keyspace.changes().usedKeys().size());
+        keyspace.budget().charge(keyspace.changes().usedKeys.size());
         return keys;
     }
 

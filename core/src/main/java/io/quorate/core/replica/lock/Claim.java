@@ -117,7 +117,7 @@ public record Claim(Map<Bytes, Mode> keys, Optional<Prefix> prefix, boolean isTr
         }
         Map<Bytes, Mode> keys = new LinkedHashMap<>();
         keyspace.changes()
-                .usedKeys()
+                .usedKeys
                 .forEach(used -> keys.put(used.storedKey(), used.isChanged() ? Mode.EXCLUSIVE : Mode.SHARED));
         Prefix database = new Prefix(keyspace.context().database().prefix(), Mode.SHARED);
         return new Claim(keys, hasListed ? Optional.of(database) : Optional.empty(), false);

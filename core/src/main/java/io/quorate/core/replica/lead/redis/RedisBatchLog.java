@@ -143,7 +143,7 @@ final class RedisBatchLog implements ChangeSink {
         }
         int writes = 0;
         boolean conflicts = false;
-        for (UsedKey used : changes.usedKeys()) {
+        for (UsedKey used : changes.usedKeys) {
             if (used.isChanged()) {
                 writes++;
                 conflicts |= used.changesCollection()
@@ -151,7 +151,7 @@ final class RedisBatchLog implements ChangeSink {
                         : openEntry.changes(Space.KEYS, used.storedKey());
             }
         }
-        if (writes == 0 && changes.publications().isEmpty()) {
+        if (writes == 0 && changes.publications.isEmpty()) {
             add(reply);
             return;
         }

@@ -253,8 +253,8 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 return Optional.of(transaction == null ? new Next.AwaitLocks(claim) : Next.ACQUIRE);
             }
             case NeedsTransaction _ -> {
-                var plan = TransactionPlan.ofUsed(
-                        shared.runtime().keyspace().changes().usedKeys(), leader.partitioning());
+                var plan =
+                        TransactionPlan.ofUsed(shared.runtime().keyspace().changes().usedKeys, leader.partitioning());
                 if (plan.excess().isEmpty()) {
                     return Optional.of(new Next.AwaitTurn(_ -> restartAcrossPartitions(plan)));
                 }
@@ -287,7 +287,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         }
         LimitedDatabase limited = limits.sizes.isEmpty()
                 ? null
-                : limits.sizes.use(running, done.changes().usedKeys()).orElse(null);
+                : limits.sizes.use(running, done.changes().usedKeys).orElse(null);
         boolean isFull =
                 limited != null && limited.refuses(done.spaceUse()) && !InternalCommands.continuesUpload(running);
         if (limited != null
@@ -383,7 +383,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     @Override
     public boolean needsLocks(Keyspace keyspace) {
         if (transaction != null) {
-            return transaction.plan.addUndeclared(keyspace.changes().usedKeys());
+            return transaction.plan.addUndeclared(keyspace.changes().usedKeys);
         }
         boolean waits = request.writes()
                 ? context.rules.enforces(Rule.WRITE_AWAITS_INTENTS)

@@ -184,7 +184,7 @@ public final class Searches implements LeaderComponent {
     /** Whether a write has to {@link #await} the running update, so that the indexes do not fall behind. */
     boolean delays(ChangeSet changes) {
         return indexes.isBehind()
-                && changes.usedKeys().stream().anyMatch(key -> key.isChanged() && indexes.covers(key.storedKey()));
+                && changes.usedKeys.stream().anyMatch(key -> key.isChanged() && indexes.covers(key.storedKey()));
     }
 
     void await(Runnable writer) {
