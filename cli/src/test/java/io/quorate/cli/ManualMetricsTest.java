@@ -118,7 +118,7 @@ class ManualMetricsTest {
 
     private static String scrape() {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
-            new ControllerMeters(telemetry.registry())
+            new ControllerMeters(telemetry.registry)
                     .update(Optional.of(new ControllerMetrics(
                             new ControllerStatus(
                                     "c1",

@@ -44,7 +44,7 @@ class PubSubTest {
         assertThat(call(one, "UNSUBSCRIBE")).isEqualTo("*3 unsubscribe a :2 *3 unsubscribe b :1");
         assertThat(call(one, "PUNSUBSCRIBE other")).isEqualTo("*3 punsubscribe other :1");
         assertThat(call(one, "SUNSUBSCRIBE")).isEqualTo("*3 sunsubscribe a :0");
-        assertThat(w1.subscriptions().metrics.subscriptions()).isEqualTo(1);
+        assertThat(w1.subscriptions().metrics.subscriptions.sum()).isEqualTo(1);
     }
 
     @Test
@@ -59,7 +59,7 @@ class PubSubTest {
 
         assertThat(replies(one)).isEqualTo("*3 message news plain *4 pmessage n?w* news plain");
         assertThat(replies(two)).isEqualTo(">3 smessage news shard");
-        assertThat(w1.subscriptions().metrics.messages()).isEqualTo(2);
+        assertThat(w1.subscriptions().metrics.messages.sum()).isEqualTo(2);
     }
 
     @Test
@@ -218,7 +218,7 @@ class PubSubTest {
     void manySubscriptionsAreSharedAndEndedInSlices() {
         one.send(IntStream.range(0, 140_000).mapToObj(i -> " c" + i).collect(Collectors.joining("", "SUBSCRIBE", "")));
         peers.run(0);
-        assertThat(w1.subscriptions().metrics.subscriptions()).isBetween(1L, 10_000L);
+        assertThat(w1.subscriptions().metrics.subscriptions.sum()).isBetween(1L, 10_000L);
         peers.run(1_000);
         assertThat(one.replies()).endsWith("c139999 :140000");
         SharedState late = peers.add("w9", FakeConnection.SCRIPTS);
@@ -235,7 +235,7 @@ class PubSubTest {
         assertThat(one.replies()).isEmpty();
         assertThat(List.of(countReceivers(w2, "c139998"), countReceivers(w2, "c139999")))
                 .containsExactly(0L, 1L);
-        assertThat(w1.subscriptions().metrics.subscriptions()).isEqualTo(1);
+        assertThat(w1.subscriptions().metrics.subscriptions.sum()).isEqualTo(1);
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.quorate.node.telemetry;
 import com.sun.management.OperatingSystemMXBean;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
@@ -35,7 +34,7 @@ public final class Telemetry implements AutoCloseable {
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
 
-    private final PrometheusMeterRegistry registry;
+    public final PrometheusMeterRegistry registry;
     private final Tags tags;
     private final ConcurrentHashMap<Request, Timer> requests = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Map<String, Series>> commands = new ConcurrentHashMap<>();
@@ -154,10 +153,6 @@ public final class Telemetry implements AutoCloseable {
                     .computeIfAbsent(outcome, _ -> latencies.add(tags.and("family", family, "outcome", outcome)));
         }
         series.record(nanos);
-    }
-
-    public MeterRegistry registry() {
-        return registry;
     }
 
     /** Returns all metrics in the Prometheus text format. */

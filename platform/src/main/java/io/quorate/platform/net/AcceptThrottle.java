@@ -28,7 +28,7 @@ public final class AcceptThrottle extends ChannelInboundHandlerAdapter {
 
     /** Returns the best transport of this platform, with a throttle on each port. Vert.x has no other hook for that. */
     public static Transport transport(DescriptorBudget budget) {
-        int maxWaiting = Math.clamp(budget.limit() / DESCRIPTORS_PER_WAITING, 1, MAX_WAITING);
+        int maxWaiting = Math.clamp(budget.limit / DESCRIPTORS_PER_WAITING, 1, MAX_WAITING);
         if (AddressFamilies.hasEpoll()) {
             return new TransportInternal("epoll", true, null, new EpollTransport() {
                 @Override

@@ -37,7 +37,8 @@ public final class DescriptorBudget {
 
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final int limit;
+    /** The limit of the process. */
+    public final int limit;
 
     /** The connections beyond the limit that are still open, least recently used first. */
     private final SequencedSet<Channel> surplus = new LinkedHashSet<>();
@@ -61,11 +62,6 @@ public final class DescriptorBudget {
     /** Sets the number of nodes in this process, counting each loop, before they start. */
     public synchronized void divideAmong(int count) {
         nodes = count;
-    }
-
-    /** The limit of the process. */
-    public int limit() {
-        return limit;
     }
 
     private int unreserved() {

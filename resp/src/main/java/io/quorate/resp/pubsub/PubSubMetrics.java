@@ -16,19 +16,13 @@ public final class PubSubMetrics {
         DENIED
     }
 
-    final LongAdder subscriptions = new LongAdder();
-    final LongAdder messages = new LongAdder();
-    private final Map<Reason, LongAdder> disconnects = new ConcurrentHashMap<>();
-
     /** The number of subscriptions of this worker's clients. */
-    public long subscriptions() {
-        return subscriptions.sum();
-    }
+    public final LongAdder subscriptions = new LongAdder();
 
     /** The number of messages sent to subscribers since startup. */
-    public long messages() {
-        return messages.sum();
-    }
+    public final LongAdder messages = new LongAdder();
+
+    private final Map<Reason, LongAdder> disconnects = new ConcurrentHashMap<>();
 
     public long disconnected(Reason reason) {
         return disconnects(reason).sum();

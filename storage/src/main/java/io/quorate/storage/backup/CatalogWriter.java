@@ -21,7 +21,10 @@ public final class CatalogWriter {
     private static final int MAX_CANDIDATES = 16;
 
     private final Archive archive;
-    private final Coverage coverage = new Coverage();
+
+    /** Returns the coverage found in the catalog; the caller may retain it. */
+    public final Coverage coverage = new Coverage();
+
     private Optional<RestorePoint> restorable = Optional.empty();
     private Optional<Archive.Label> labelled = Optional.empty();
     private CatalogPage page = CatalogPage.EMPTY;
@@ -50,11 +53,6 @@ public final class CatalogWriter {
 
     private CatalogPage pageOrEmpty(String name) {
         return Archive.unlessLost(() -> archive.page(name)).orElse(CatalogPage.EMPTY);
-    }
-
-    /** Returns the coverage found in the catalog; the caller may retain it. */
-    public Coverage coverage() {
-        return coverage;
     }
 
     /** Returns a recent restore point that can be restored from these files. */

@@ -213,7 +213,7 @@ final class BackedUpCluster {
     private void catalog(Now now) {
         if (writer == null) {
             writer = new CatalogWriter(archive, label());
-            rounds.opened(writer.coverage(), writer.restorable());
+            rounds.opened(writer.coverage, writer.restorable());
         }
         CatalogPage more = rounds.unwritten();
         writer.add(redis.isPresent() ? more : withoutSettings(more), label());

@@ -138,7 +138,7 @@ public final class ControllerNode implements Supervisor.Instance {
     /** Returns the controller of a node, which has not started yet. Its metrics outlive its restarts. */
     public static Service supervised(Vertx vertx, ControllerOptions options, Consumer<String> onExit) {
         Telemetry telemetry = new Telemetry(Release.SOFTWARE);
-        ControllerMeters meters = new ControllerMeters(telemetry.registry());
+        ControllerMeters meters = new ControllerMeters(telemetry.registry);
         Supervisor<ControllerNode> supervisor = new Supervisor<>(
                 options.id(),
                 options.node().directory().root(),

@@ -6,7 +6,6 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
-import io.quorate.core.message.Message;
 import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ClusterEvent;
@@ -20,7 +19,6 @@ import io.quorate.core.port.SalvagePlan;
 import io.quorate.core.port.Survival;
 import io.quorate.node.access.Authenticator;
 import io.quorate.node.access.Secrets;
-import io.quorate.node.peer.PeerIdentity;
 import io.quorate.platform.text.Urls;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +37,7 @@ final class LocalControllerService implements ControllerService {
     private final ControllerOptions options;
     private final Supplier<Optional<String>> activeController;
     private final Supplier<Software> software;
-    private final HeartbeatCache idleWorkers;
+    final HeartbeatCache idleWorkers;
     private final AccessChangeQueue accessChanges;
 
     /** @param activeController supplies the HTTP address of the active controller, if known */
@@ -69,10 +67,6 @@ final class LocalControllerService implements ControllerService {
                             : response);
             idleWorkers.record(heartbeat, response);
         });
-    }
-
-    void compactHeartbeat(PeerIdentity worker, Message.BusyHeartbeat message) {
-        idleWorkers.received(worker, message);
     }
 
     @Override

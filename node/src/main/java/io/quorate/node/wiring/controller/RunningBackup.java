@@ -119,7 +119,7 @@ final class RunningBackup {
 
     private void opened(CatalogWriter opened) {
         writer = opened;
-        scheduler.opened(opened.coverage(), opened.restorable());
+        scheduler.opened(opened.coverage, opened.restorable());
         writeFinished(Optional.empty());
     }
 

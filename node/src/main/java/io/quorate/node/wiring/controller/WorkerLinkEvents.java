@@ -25,9 +25,9 @@ record WorkerLinkEvents(
             if (message instanceof Message.DirectiveReplies replies) {
                 loop.input(new ControllerInput.RepliesArrived(from.id(), replies.replies()));
             } else if (message instanceof Message.IdleHeartbeat idle) {
-                service.compactHeartbeat(from, new Message.BusyHeartbeat(idle, 0));
+                service.idleWorkers.received(from, new Message.BusyHeartbeat(idle, 0));
             } else if (message instanceof Message.BusyHeartbeat busy) {
-                service.compactHeartbeat(from, busy);
+                service.idleWorkers.received(from, busy);
             } else if (message instanceof Message.Backup backup) {
                 backups.received(from.id(), backup.content());
             }

@@ -320,8 +320,9 @@ public record WorkerMeters<T>(Telemetry telemetry, Supplier<Optional<T>> source)
         meters.gauge(
                 "quorate.redis.subscriptions",
                 "Number of pub/sub subscriptions of this worker's clients.",
-                PubSubMetrics::subscriptions);
-        meters.counter("quorate.redis.messages", "Pub/sub messages sent to subscribers.", PubSubMetrics::messages);
+                pubSub -> pubSub.subscriptions.sum());
+        meters.counter(
+                "quorate.redis.messages", "Pub/sub messages sent to subscribers.", pubSub -> pubSub.messages.sum());
         for (PubSubMetrics.Reason reason : PubSubMetrics.Reason.values()) {
             meters.counter(
                     "quorate.redis.subscribers.disconnected",

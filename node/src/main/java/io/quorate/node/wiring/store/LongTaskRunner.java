@@ -64,7 +64,7 @@ public final class LongTaskRunner {
     private final ExecutorService threads;
     private final ExecutorService queryThreads;
     private final Map<LongTask, Run> runs = new ConcurrentHashMap<>();
-    private final LongAdder started = new LongAdder();
+    public final LongAdder started = new LongAdder();
     private volatile RedisEnvironment onLoop = RedisEnvironment.NONE;
 
     LongTaskRunner(String name, KeyValueStore store, StoreExecutor.Core core, long maxWork) {
@@ -84,10 +84,6 @@ public final class LongTaskRunner {
         scripts.onStats(user -> runs.values().stream()
                 .flatMap(run -> run.function(user).stream())
                 .max(Comparator.comparingLong(Running::millis)));
-    }
-
-    public long started() {
-        return started.sum();
     }
 
     /** Called on the store's writer thread, so that the task sees exactly the writes that were queued before it. */

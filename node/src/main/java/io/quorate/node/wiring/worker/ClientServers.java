@@ -219,7 +219,7 @@ final class ClientServers {
                 redis,
                 redisPort,
                 shared.scripts().engine.cachedScripts(),
-                store.tasks.started(),
+                store.tasks.started.sum(),
                 shared.keyspace(),
                 shared.migrations().state(),
                 shared.subscriptions().metrics,

@@ -96,7 +96,7 @@ final class WorkerActivity {
                         now.redisPort(),
                         redis.map(WorkerRedis::connections).orElse(0),
                         redis.map(WorkerRedis::blockedClients).orElse(0),
-                        now.pubSub().subscriptions(),
+                        now.pubSub().subscriptions.sum(),
                         now.cachedScripts(),
                         Optional.of(now.clients().bytes()),
                         Optional.of(now.longRequests()),

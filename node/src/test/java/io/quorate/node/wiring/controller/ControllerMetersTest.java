@@ -51,7 +51,7 @@ class ControllerMetersTest {
     @Test
     void onlyTheActiveControllerReportsClusterMetrics() {
         try (Telemetry telemetry = new Telemetry(new Software("1.2.3", 1))) {
-            ControllerMeters meters = new ControllerMeters(telemetry.registry());
+            ControllerMeters meters = new ControllerMeters(telemetry.registry);
             assertThat(telemetry.scrape())
                     .contains("quorate_controller_active 0.0")
                     .doesNotContain("quorate_workers_up", "quorate_partitions");

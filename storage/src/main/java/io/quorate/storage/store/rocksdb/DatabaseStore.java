@@ -107,7 +107,7 @@ final class DatabaseStore implements AutoCloseable {
     Map<Integer, ReplicaMeta> replicas() {
         try (var _ = database.enter()) {
             Map<Integer, ReplicaMeta> metas = new TreeMap<>();
-            replicas.all().forEach((partition, state) -> metas.put(partition, state.meta()));
+            replicas.states.forEach((partition, state) -> metas.put(partition, state.meta()));
             return metas;
         }
     }

@@ -165,7 +165,7 @@ final class RocksCounts implements AutoCloseable {
 
     /** Starts the recounts that are due, and stores the counts that no batch has stored. */
     void catchUp() {
-        for (int partition : replicas.all().keySet()) {
+        for (int partition : replicas.states.keySet()) {
             synchronized (replicas.lock(partition)) {
                 ReplicaState state = replicas.state(partition);
                 Counted counted = state == null || !state.meta().present() || database.isCorrupted() ? null : of(state);

@@ -126,7 +126,7 @@ final class RocksReclaimer {
         }
         compactedSequence = sequence;
         // These deletions change the database, so they need another compaction.
-        replicas.all().keySet().forEach(this::purgeExpiries);
+        replicas.states.keySet().forEach(this::purgeExpiries);
     }
 
     private void purgeExpiries(int partition) {

@@ -26,7 +26,7 @@ final class RocksReplicas {
     private static final int LOCKS = 64;
 
     private final RocksDatabase database;
-    private final Map<Integer, ReplicaState> states = new ConcurrentHashMap<>();
+    final Map<Integer, ReplicaState> states = new ConcurrentHashMap<>();
     private final Object[] locks = Stream.generate(Object::new).limit(LOCKS).toArray();
     private final AtomicInteger lastKeyGeneration = new AtomicInteger();
     private final Queue<ReplicaState> replaced = new ConcurrentLinkedQueue<>();
@@ -85,10 +85,6 @@ final class RocksReplicas {
                 lastKeyGeneration.accumulateAndGet(keyGeneration, Math::max);
             }
         }
-    }
-
-    Map<Integer, ReplicaState> all() {
-        return states;
     }
 
     @Nullable ReplicaState state(int partition) {
