@@ -78,7 +78,7 @@ class ExampleRoleIT {
         return inManual("`(rediss://app:[^`]*)`")
                 .replace("PASSWORD", PASSWORD)
                 .replace(":6379", ":" + (PORT - 1_000 + worker))
-                .replace("/path/to", DIRECTORY.toString());
+                .replace("/path/to", DATA.toString());
     }
 
     @Test

@@ -104,9 +104,9 @@ class ScriptsIT {
             assertThat(client.del("", "a", "b", tooLong, "c", "d")).isEqualTo(4);
             for (int database : List.of(0, 2)) {
                 client.select(database);
-                assertThat(client.blpop(0.05, "", tooLong)).isNull();
+                assertThat(client.blpop(0.05, tooLong)).isNull();
                 client.rpush("queue", "job");
-                assertThat(client.blpop(1, "", "queue", tooLong)).containsExactly("queue", "job");
+                assertThat(client.blpop(1, tooLong, "queue", tooLong)).containsExactly("queue", "job");
             }
         }
     }

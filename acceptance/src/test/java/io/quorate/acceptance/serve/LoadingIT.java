@@ -7,6 +7,7 @@ import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.Quorate;
 import io.quorate.acceptance.cluster.ServedNode;
 import io.quorate.acceptance.harness.RedisConnection;
+import io.quorate.api.Limits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,7 +46,7 @@ class LoadingIT {
             assertClosed(node);
             node.kill();
 
-            Files.writeString(file, WRITES + RedisConnection.encode("SET", "k".repeat(5_000), "v"));
+            Files.writeString(file, WRITES + RedisConnection.encode("SET", "k".repeat(Limits.MAX_KEY_BYTES + 1), "v"));
             assertThat(node.restart().process().awaitExit(TIMEOUT)).isTrue();
             assertThat(node.process().process().exitValue()).isEqualTo(1);
             assertThat(node.process().lastLine()).contains("SET of the key 'kkk", "longer than", "rename or delete");
