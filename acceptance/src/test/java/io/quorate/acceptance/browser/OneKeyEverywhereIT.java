@@ -140,7 +140,7 @@ class OneKeyEverywhereIT {
             watch.destroy();
             watch.onExit().join();
         }
-        assertThat(Files.readString(output)).containsPattern("put +user:42 ").doesNotContain(STORED_SPELLING);
+        assertThat(Files.readString(output)).containsPattern("put\tuser:42\t").doesNotContain(STORED_SPELLING);
     }
 
     @Test
@@ -247,7 +247,7 @@ class OneKeyEverywhereIT {
                 readOften();
                 return hottest.getByText("user:42 in database 0").isVisible();
             });
-            link(hottest, KEY).click();
+            link(hottest, KEY).and(page.locator("[href*='db=0&']")).click();
             assertThat(card(page, "Key").locator("pre")).hasText("Ada");
             go(page, "Overview");
         }

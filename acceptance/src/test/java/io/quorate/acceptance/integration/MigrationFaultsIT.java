@@ -237,7 +237,7 @@ class MigrationFaultsIT {
         assertEqual();
         assertThat(output()).doesNotContain("new snapshot");
 
-        call(source + 1, "SET " + "k".repeat(5_000) + " 1");
+        call(source + 1, "SET " + "k".repeat(Limits.MAX_KEY_BYTES + 1) + " 1");
         eventually(() -> assertThat(output()).contains("stopped at the key", "longer than"));
         assertThat(check(5)).contains("longer than", "is not empty", "2 problems");
     }
