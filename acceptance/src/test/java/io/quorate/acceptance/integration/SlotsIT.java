@@ -51,9 +51,9 @@ class SlotsIT {
             Programs.eventually(() -> assertThat(cluster.get(worker, "/map").body())
                     .contains("\"partitioner\":\"crc16\"", advertised, "\"database\":16"));
         }
-        assertThat(programs.run(Programs.words("quorate status" + controller)))
-                .contains("8 partitions of CRC16 slots")
-                .containsPattern("w2 +" + advertised + " +- +-");
+        assertThat(programs.run(Programs.words("quorate status" + controller))).contains("8 partitions of CRC16 slots");
+        assertThat(programs.run(Programs.words("quorate status -o json" + controller)))
+                .contains(advertised);
         assertThat(programs.run(Programs.words("quorate map foo" + controller)))
                 .contains("partition  5", "slot       12182");
     }

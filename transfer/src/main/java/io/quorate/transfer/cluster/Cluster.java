@@ -57,6 +57,12 @@ public record Cluster(ClusterKeys keys, AdminClient controllers, Sockets sockets
         }
     }
 
+    /** Asks a controller, so that a transfer can begin to wait while no worker is up. One of release 0.6.0 does not tell. */
+    public Numbering numbering() throws RequestFailedException {
+        JsonNode sharded = controllers.json("/map").path("shardedDatabase");
+        return sharded.isInt() ? new Numbering(sharded.intValue()) : keys.numbering();
+    }
+
     /** Returns the databases that have a size limit. It needs the permission {@code monitor}. */
     public Map<Database, DatabaseLimit> limits() throws RequestFailedException {
         AdminApi.DatabaseList list = controllers.get("/admin/databases", AdminApi.DatabaseList.class);

@@ -96,16 +96,12 @@ public final class MirrorCommand extends RemoteCommand {
     protected void execute() throws CommandFailedException {
         Optional<Integer> number = database.number();
         ClusterSite source = site(cluster);
-        KeyPrefix scope =
-                DatabaseOption.scope(number, prefix, source.cluster().keys().numbering());
+        KeyPrefix scope = DatabaseOption.scope(number, prefix, source.cluster().numbering());
         ClusterSite target = targetSite(scope);
         if (source.id().equals(target.id())) {
             throw CommandFailedException.usage("--to refers to the source cluster. Specify a different cluster.");
         }
-        noteNumbers(
-                scope,
-                source.cluster().keys().numbering(),
-                target.cluster().keys().numbering());
+        noteNumbers(scope, source.cluster().numbering(), target.cluster().numbering());
         if (!prefix.isEmpty()) {
             database.prefixHint(source.cluster().keys().client(), prefix).ifPresent(out::note);
         }
