@@ -72,7 +72,7 @@ public final class Mirror {
         this.from = from;
         this.to = to;
         this.scope = scope;
-        numbering = from.cluster().keys().numbering();
+        numbering = from.cluster().numbering();
         ledger = LedgerV1.open(
                 state,
                 from.id() + " " + to.id() + " " + scope.encode().asUtf8().orElseThrow(),
