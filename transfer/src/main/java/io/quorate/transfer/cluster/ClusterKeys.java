@@ -71,14 +71,10 @@ public final class ClusterKeys implements ClusterReads {
     public Numbering numbering() throws RequestFailedException {
         Numbering known = numbering;
         if (known == null) {
-            known = currentNumbering();
+            known = new Numbering(checked(client::shardedDatabase));
             numbering = known;
         }
         return known;
-    }
-
-    public Numbering currentNumbering() throws RequestFailedException {
-        return new Numbering(checked(client::shardedDatabase));
     }
 
     private record StoredKeys(Numbering numbering) implements KeyCodec {

@@ -13,6 +13,7 @@ import io.quorate.client.WatchOptions;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
 import io.quorate.core.key.KeyPrefix;
+import io.quorate.core.key.Numbering;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.cluster.Cluster;
 import io.quorate.transfer.cluster.ClusterKeys;
@@ -30,11 +31,12 @@ import tools.jackson.databind.JsonNode;
  * A {@link Site} backed by a running cluster.
  *
  * @param id the cluster's UUID when the mirror started
+ * @param numbering of its databases at that time
  */
-public record ClusterSite(String id, Cluster cluster) implements Site {
+public record ClusterSite(String id, Numbering numbering, Cluster cluster) implements Site {
     /** Fetches the cluster's ID. */
     public static ClusterSite of(Cluster cluster) throws RequestFailedException {
-        return new ClusterSite(health(cluster).path("cluster").asString(""), cluster);
+        return new ClusterSite(health(cluster).path("cluster").asString(""), cluster.numbering(), cluster);
     }
 
     /** Names each changed key, and nothing for a heartbeat, until it throws {@link WatchEndedException}. */
@@ -76,7 +78,7 @@ public record ClusterSite(String id, Cluster cluster) implements Site {
             throw Reconciler.stopped("A different cluster has replaced cluster " + id);
         }
         // With other numbers, the keys of two databases would appear to have been deleted.
-        if (!cluster.keys().numbering().equals(cluster.keys().currentNumbering())) {
+        if (!numbering.equals(cluster.numbering())) {
             throw RequestFailedException.notApplied(
                     Problem.INTERNAL,
                     "The mirror has stopped, because the sharded database of cluster " + id + " has another number now."

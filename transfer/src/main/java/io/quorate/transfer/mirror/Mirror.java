@@ -72,7 +72,7 @@ public final class Mirror {
         this.from = from;
         this.to = to;
         this.scope = scope;
-        numbering = from.cluster().numbering();
+        numbering = from.numbering();
         ledger = LedgerV1.open(
                 state,
                 from.id() + " " + to.id() + " " + scope.encode().asUtf8().orElseThrow(),

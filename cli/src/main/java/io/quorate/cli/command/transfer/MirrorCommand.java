@@ -96,12 +96,12 @@ public final class MirrorCommand extends RemoteCommand {
     protected void execute() throws CommandFailedException {
         Optional<Integer> number = database.number();
         ClusterSite source = site(cluster);
-        KeyPrefix scope = DatabaseOption.scope(number, prefix, source.cluster().numbering());
+        KeyPrefix scope = DatabaseOption.scope(number, prefix, source.numbering());
         ClusterSite target = targetSite(scope);
         if (source.id().equals(target.id())) {
             throw CommandFailedException.usage("--to refers to the source cluster. Specify a different cluster.");
         }
-        noteNumbers(scope, source.cluster().numbering(), target.cluster().numbering());
+        noteNumbers(scope, source.numbering(), target.numbering());
         if (!prefix.isEmpty()) {
             database.prefixHint(source.cluster().keys().client(), prefix).ifPresent(out::note);
         }
