@@ -115,7 +115,7 @@ public final class WriteBlocks extends DatabaseClient {
         }
     }
 
-    /** Expiry, eviction and redelivery continue. */
+    /** Expiry, eviction, redelivery and the removal of markers continue. */
     private boolean isClientWrite(Database database, Entry entry, Change change) {
         Optional<Record> before =
                 change.clientKey().flatMap(key -> log.visible(key, entry.index() - 1, entry.logTimeMillis()));
@@ -123,6 +123,7 @@ public final class WriteBlocks extends DatabaseClient {
             case Change.Clear clear -> clear.keys().overlaps(database.prefix());
             case Change.Delete(Bytes key) ->
                 Database.of(key).equals(database)
+                        && !InternalRecord.MARKER.is(key)
                         && before.filter(record -> !cluster.redisConfig()
                                         .limitOf(database)
                                         .policy()
