@@ -11,6 +11,7 @@ import io.quorate.api.Lifetime;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,23 @@ class MarkersTest extends RedisScenario {
 
         assertThat(occupiedMarkers()).isEmpty();
         assertThat(call(2, "KEYS *")).isEqualTo("[a]");
+    }
+
+    @Test
+    void aGatewayOfRelease06CannotRemoveAMarker() {
+        Bytes marker = new Database(2).prefix();
+        call(2, "SET a 1");
+        run("checkpoint w1", "evict w1");
+
+        assertThat(call(0, "DEL " + marker)).contains("SELECT 2");
+        assertThat(List.of(
+                        put(marker),
+                        httpWrite(new Command.Delete(marker)),
+                        httpWrite(new Command.Retime(marker, new Lifetime.For(1), Condition.ALWAYS))))
+                .allMatch(response -> response.contains("would damage"));
+        assertThat(httpWrite(new Command.Put(marker, InternalRecord.MARKER_VALUE, Condition.ALWAYS, Lifetime.FOREVER)))
+                .contains("existed=true");
+        assertThat(occupiedMarkers()).containsExactly(2);
     }
 
     @Test

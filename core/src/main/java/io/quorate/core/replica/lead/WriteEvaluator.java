@@ -251,6 +251,7 @@ final class WriteEvaluator {
                 && !request.isAtomic()
                 && !openEntry.mayHavePages()
                 && Evaluation.isBlind(request.command())
+                && !InternalRecord.MARKER.is(request.key())
                 && !leader.loads().isInFlight(Space.KEYS, request.key())) {
             return appendBlind(attempt);
         }
@@ -325,10 +326,26 @@ final class WriteEvaluator {
                 yield rejected(attempt, outcome);
             }
             case AtomicEvaluation.Accepted(List<Change> changes, List<ItemResult> items) -> {
-                Optional<Outcome> refusal = AtomicLimit.rejection(request, changes, items);
+                Optional<Outcome> refusal = AtomicLimit.rejection(request, changes, items).or(() -> removesMarker(before, changes));
                 yield refusal.isPresent() ? attempt.refuse(refusal.get()) : append(attempt, before, changes, items);
             }
         };
+    }
+
+    /** Without its marker, release 0.6.0 would flush a database with the sharded one. Only its gateways can name a marker. */
+    private static Optional<Outcome> removesMarker(Map<Bytes, Record> before, List<Change> changes) {
+        for (Change change : changes) {
+            Bytes key = change.clientKey().orElse(Bytes.EMPTY);
+            if (isMarker(key, before.get(key)) && !(change instanceof Change.Put put && isMarker(key, put.record()))) {
+                return Optional.of(
+                        new Outcome.NotApplied(Problem.BAD_REQUEST, "the write would damage the marker of a database"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isMarker(Bytes key, @Nullable Record record) {
+        return record != null && record.expiresMillis() == Record.NEVER && InternalRecord.isMarker(key, record.value());
     }
 
     private Next append(Attempt attempt, Map<Bytes, Record> before, List<Change> changes, List<ItemResult> items) {
