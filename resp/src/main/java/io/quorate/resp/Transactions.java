@@ -63,9 +63,14 @@ record Transactions(ClientState client, KeyCalls calls, PartitionQueues queues) 
         return Errors.failure(error.orElse(NO_MEMORY));
     }
 
-    /** Returns the work that reads the revisions of the keys. Those that cannot exist never change. */
+    /** Returns the work that reads the revisions of the keys. Those that are too long to exist never change. */
     Prepared.Work watch(Prepared.Keyed given) throws CommandException {
         List<Bytes> argv = new ArrayList<>(given.arguments().argv());
+        for (Bytes key : given.arguments().from(1)) {
+            if (client.database().isForeign(key)) {
+                client.checkName(key);
+            }
+        }
         argv.subList(1, argv.size()).removeIf(key -> !client.database().canHold(key));
         if (argv.size() == 1) {
             return callback -> callback.accept(Reply.OK);

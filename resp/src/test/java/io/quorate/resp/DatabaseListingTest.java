@@ -175,6 +175,8 @@ class DatabaseListingTest {
                 "MGET x " + prefixOf(1) + "a y",
                 "DEL x " + prefixOf(1) + "a y",
                 "BLPOP " + prefixOf(1) + "a 1",
+                "WATCH " + prefixOf(1) + "a",
+                "WATCH x " + prefixOf(1) + "a",
                 "KEYS " + prefixOf(1) + "a*",
                 "SCAN 0 MATCH " + prefixOf(1) + "a*",
                 "EVAL \"return redis.call('GET', '" + prefixOf(1) + "a')\" 0")) {

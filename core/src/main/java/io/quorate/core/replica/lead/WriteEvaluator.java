@@ -326,7 +326,8 @@ final class WriteEvaluator {
                 yield rejected(attempt, outcome);
             }
             case AtomicEvaluation.Accepted(List<Change> changes, List<ItemResult> items) -> {
-                Optional<Outcome> refusal = AtomicLimit.rejection(request, changes, items).or(() -> removesMarker(before, changes));
+                Optional<Outcome> refusal =
+                        AtomicLimit.rejection(request, changes, items).or(() -> removesMarker(before, changes));
                 yield refusal.isPresent() ? attempt.refuse(refusal.get()) : append(attempt, before, changes, items);
             }
         };
