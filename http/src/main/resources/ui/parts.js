@@ -23,12 +23,14 @@ export function useId() {
 const UNSEEN = /((?![\u200c\u200d])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}])/u;
 const UNSEEN_IN_LINES = /((?![\u200c\u200d\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}])/u;
 const SHORT = { "\n": "\\n", "\r": "\\r", "\t": "\\t" };
+/** Further escapes are not highlighted, because a browser needs a minute to lay out 30,000 elements in one paragraph. */
+const MAX_MARKED = 500;
 
 /** A text that others wrote: what could deceive the eye in it is shown as in a program's source. */
 export function Text({ text, lines }) {
-  return html`<bdi class="text">${String(text)
-    .split(lines ? UNSEEN_IN_LINES : UNSEEN)
-    .map((piece, at) => (at % 2 === 0 ? piece : html`<i class="unseen">${sourceOf(piece)}</i>`))}</bdi>`;
+  const pieces = String(text).split(lines ? UNSEEN_IN_LINES : UNSEEN).map((piece, at) => (at % 2 === 0 ? piece : sourceOf(piece)));
+  const marked = pieces.splice(0, 2 * MAX_MARKED).map((piece, at) => (at % 2 === 0 ? piece : html`<i class="unseen">${piece}</i>`));
+  return html`<bdi class="text">${marked}${pieces.join("")}</bdi>`;
 }
 
 function sourceOf(unseen) {

@@ -587,6 +587,22 @@ class WebPageKeysIT {
         }
     }
 
+    /** A browser needs a minute to lay out an element for each of 30,000 control characters. */
+    @Test
+    void aBitmapIsShownInHexAndItsTextHasFewElements() {
+        try (Jedis redis = redis()) {
+            redis.setbit("bitmap", 8 * 3_000 - 1, true);
+        }
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?key=bitmap")) {
+            Locator key = card(page, "Key");
+            String first = key.locator("pre").textContent();
+            button(key, "Text").click();
+            assertThat(key.locator("pre")).hasText("\\u0000".repeat(2_999) + "\\u0001");
+            assertThat(key.locator("pre *").count()).isLessThan(1_000);
+            assertThat(first).startsWith("0000  00 00");
+        }
+    }
+
     @Test
     void theKeyListIsASingleTabStop() {
         put("w1", "stop/a", "v");
