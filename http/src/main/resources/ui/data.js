@@ -32,7 +32,7 @@ export function DataView({ db, workers, rights, query }) {
     const timer = typed === inUrl ? 0 : setTimeout(() => replaceRoute(here({ prefix: fromInput(typed) })), TYPING_MILLIS);
     return () => clearTimeout(timer);
   }, [typed, query]);
-  const parts = typeof prefix === "string" ? (prefix.match(new RegExp(`[^${DELIMITERS}]*[${DELIMITERS}]`, "g")) ?? []) : [];
+  const parts = typeof prefix === "string" ? (prefix.match(new RegExp(`[^${DELIMITERS}]*[${DELIMITERS}]`, "gy")) ?? []) : [];
   const hasNavigated = useRef(false);
   return html`
     <div class="wide browser ${selected === null ? "" : "has-key"}" onClick=${() => (hasNavigated.current = true)}>

@@ -4,7 +4,7 @@ import { html, useEffect, useRef, useState } from "./vendor/htm-preact-standalon
 import { DOCUMENT, isChunked, keysOf, list } from "./api.js";
 import { OtherDatabase } from "./database.js";
 import { byteSize, counted } from "./format.js";
-import { KeyName, nameOf, toInput } from "./names.js";
+import { KeyName, listingOf, nameOf, toInput } from "./names.js";
 import { onListKeys, Table, TimeLeft } from "./parts.js";
 import { PollStatus, usePoll } from "./poll.js";
 
@@ -60,7 +60,7 @@ export function Listing({ db, rights, prefix, isTree, worker, omitted, selected,
     ${rows > 0 && html`<div class="keylist" ref=${table} onKeyDown=${onListKeys}>
       <${Table} label="Matching keys; use the arrow keys to navigate" columns=${worker ? ["Name"] : ["Name", "Type", "Size", "TTL"]}>
         ${groups.map((group, at) => html`<tr key=${`+${nameOf(group)}`} class="group">
-          ${link(group, hrefOf({ prefix: group }), at)}<td class="muted" colspan="3">prefix</td>
+          ${link(group, hrefOf(listingOf(group)), at)}<td class="muted" colspan="3">prefix</td>
         </tr>`)}
         ${items.map((item, at) => html`<tr key=${toInput(item.key)} aria-current=${selected !== null && toInput(item.key) === toInput(selected)}>
           ${link(item.key, hrefOf({ key: item.key }), groups.length + at)}${!worker && html`<${Details} item=${item} />`}

@@ -7,6 +7,7 @@ import { Text } from "./parts.js";
 
 const BASE64 = /^base64:([A-Za-z0-9+/]+={0,2})$/;
 const MAX_SHOWN_CHARS = 4_096;
+const MAX_PREFIX_BYTES = 4_096;
 
 /** @typedef {string | { keyBase64: string }} Key A key or a prefix; an object if it is not UTF-8. */
 
@@ -26,6 +27,18 @@ const bytesOfKey = (key) => bytesOf(typeof key === "string" ? { value: key } : {
 export function covers(granted, key) {
   const bytes = bytesOfKey(key);
   return granted.some((prefix) => bytesOfKey(prefix).every((byte, at) => byte === bytes[at]));
+}
+
+/**
+ * Returns the parameters that list a group. If it is too long for a prefix, they list the keys that share its beginning.
+ *
+ * @param {Key} group
+ * @returns {{ prefix: Key, flat?: string }}
+ */
+export function listingOf(group) {
+  const bytes = bytesOfKey(group);
+  const start = bytes.subarray(0, MAX_PREFIX_BYTES);
+  return bytes.length === start.length ? { prefix: group } : { prefix: textOf(start, true) ?? { keyBase64: toBase64(start) }, flat: "yes" };
 }
 
 /**

@@ -348,6 +348,24 @@ class WebPageKeysIT {
     }
 
     @Test
+    void aGroupThatIsTooLongForAPrefixLeadsToItsKeys() {
+        String query = "query " + "é".repeat(3_000);
+        try (Jedis redis = redis()) {
+            redis.select(10);
+            redis.mset(query + "::uuid", "cached", "other", "v");
+        }
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT, "data?db=10")) {
+            Locator keys = card(page, "Keys");
+            link(keys, query + ":").click();
+            assertThat(field(keys, "Prefix")).not().isEmpty();
+            assertThat(field(keys, "Prefix").inputValue().length()).isEqualTo(2_051);
+            assertThat(found(page)).hasCount(1);
+            link(keys, query + "::uuid").click();
+            assertThat(card(page, "Key").locator("pre")).hasText("cached");
+        }
+    }
+
+    @Test
     void afterBackThePrefixBoxShowsWhatIsDeleted() {
         put("w1", "back/kept/a", "v");
         put("w1", "back/other/a", "v");
