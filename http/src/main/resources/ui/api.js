@@ -245,10 +245,10 @@ export async function elements(db, key, cursor, limit) {
   return exactJson(await ask(collections(db, key, { cursor, limit })));
 }
 
-/** Removes the first of two elements, and adds the second if there is one. A list also needs the index. */
-export async function editElement(db, key, index, pair) {
-  const changed = { title: "Not changed", detail: "The element has changed since it was shown.", outcome: "not_applied" };
-  await ask(collections(db, key, { index }), { method: "POST", headers: JSON_TYPE, body: JSON.stringify({ elements: pair }) })
+/** Removes the first of two elements, and adds the second if there is one. A list also needs the index. With `force`, a value or score may have changed. */
+export async function editElement(db, key, index, pair, force) {
+  const changed = { title: "Not changed", detail: force ? "The element no longer exists." : "The element has changed since it was shown.", outcome: "not_applied" };
+  await ask(collections(db, key, { index, force }), { method: "POST", headers: JSON_TYPE, body: JSON.stringify({ elements: pair }) })
     .catch((problem) => Promise.reject(problem.status === CONDITION_FAILED ? new Problem(problem.status, changed) : problem));
 }
 

@@ -441,6 +441,42 @@ class WebPageKeysIT {
     }
 
     @Test
+    void aFieldOrScoreThatKeepsChangingIsOverwrittenAndRemovedAfterAWarning() {
+        try (Jedis redis = redis();
+                Page page = browser.open(cluster, ColorScheme.LIGHT, "data?prefix=counters/")) {
+            Runnable change = () -> {
+                redis.hincrBy("counters/hash", "n", 1);
+                redis.zincrby("counters/zset", 1, "n");
+            };
+            change.run();
+            page.route(Pattern.compile("/ui/api/collections/"), route -> {
+                if (route.request().method().equals("POST")) {
+                    change.run();
+                }
+                route.resume();
+            });
+            Locator key = card(page, "Key");
+            link(card(page, "Keys"), "hash").click();
+            button(key, "Edit…").click();
+            field(key, "value").fill("100");
+            button(key, "Save").click();
+            assertThat(key).containsText("The element has changed");
+            assertThat(key.innerText()).contains("Overwrite anyway");
+            assertThat(redis.hget("counters/hash", "n")).isEqualTo("2");
+            button(key, "Overwrite anyway").click();
+            assertThat(key).containsText("Saved.");
+            assertThat(redis.hget("counters/hash", "n")).isEqualTo("100");
+
+            link(card(page, "Keys"), "zset").click();
+            assertThat(key).containsText("zset, 1 element");
+            List.of("Edit…", "Remove element", "Remove anyway")
+                    .forEach(name -> button(key, name).click());
+            assertThat(key).containsText("Removed.");
+            assertThat(redis.exists("counters/zset")).isFalse();
+        }
+    }
+
+    @Test
     void anUnsavedEditIsDroppedOnlyAfterAQuestion() {
         try (Jedis redis = redis();
                 Page page = browser.open(cluster, ColorScheme.LIGHT, "data")) {

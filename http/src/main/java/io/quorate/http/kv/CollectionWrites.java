@@ -44,7 +44,7 @@ public record CollectionWrites(CollectionExecutor executor) {
 
     private static final List<String> PARAMETERS =
             RequestKeys.parametersWith(WriteParameters.TTL, "expiresMillis", "upload", "part", "more");
-    private static final List<String> EDIT_PARAMETERS = RequestKeys.parametersWith("index");
+    private static final List<String> EDIT_PARAMETERS = RequestKeys.parametersWith("index", "force");
     private static final int MAX_PARTS = 999_999_999;
 
     /** Limits the time for which one request occupies the leader. */
@@ -89,6 +89,7 @@ public record CollectionWrites(CollectionExecutor executor) {
         Bytes key = request.key();
         exchange.requireJson();
         int index = request.query().number("index", 0, MAX_PARTS, 0);
+        boolean force = request.query().flag("force");
         if (!exchange.headers(List.of("If-Match", "If-None-Match", "Idempotency-Key"))
                 .isEmpty()) {
             throw ProblemException.badRequest(
@@ -100,12 +101,9 @@ public record CollectionWrites(CollectionExecutor executor) {
                 throw ProblemException.badRequest(
                         "The body must have one element to remove, or an element and its replacement.");
             }
-            executor.run(
-                    request,
-                    true,
-                    0,
-                    List.of(ElementEdit.of(key, index, elements)),
-                    replies -> respond(exchange, replies));
+            boolean isForced = force && elements.getFirst().kind() != Element.Kind.VALUE;
+            AtomicCommand edit = ElementEdit.of(key, isForced ? ElementEdit.FORCED : index, elements);
+            executor.run(request, true, 0, List.of(edit), replies -> respond(exchange, replies));
         });
     }
 

@@ -25,12 +25,15 @@ import java.util.Optional;
 public final class ElementEdit {
     static final CommandSpec<LeaderCommand> SPEC = CommandFamily.KEY.writes("QUORATE.EDIT", 4, "", ElementEdit::run);
 
+    /** In place of an index: a field or member is edited whatever its value or score is now. Not for a list. */
+    public static final int FORCED = -1;
+
     private ElementEdit() {}
 
     /**
      * Returns an atomic command whose reply is OK, an error, or {@link TransferCommands#CONDITION_FAILED}.
      *
-     * @param index the position of the element in a list
+     * @param index the position of the element in a list, or {@link #FORCED}
      * @param elements the element, and its replacement unless it is removed
      */
     public static AtomicCommand of(Bytes key, long index, List<Element> elements) {
@@ -77,16 +80,14 @@ public final class ElementEdit {
         return switch (collection.type()) {
             case HASH -> {
                 StoredHash hash = StoredHash.timeless(collection);
-                yield hash.get(first)
-                                .map(value -> Elements.field(hash, new Item(first, value)))
-                                .equals(Optional.of(old))
-                        && hash.remove(first);
+                Optional<Element> now = hash.get(first).map(value -> Elements.field(hash, new Item(first, value)));
+                yield (index == FORCED || now.equals(Optional.of(old))) && hash.remove(first);
             }
             case SET -> collection.dictionary().remove(first).isPresent();
             case ZSET -> {
                 var set = new StoredSortedSet(collection);
-                yield set.score(first).equals(Optional.of(Scores.parse(old.part("score"), Errors.NOT_A_FLOAT)))
-                        && set.remove(first);
+                double score = Scores.parse(old.part("score"), Errors.NOT_A_FLOAT);
+                yield (index == FORCED || set.score(first).equals(Optional.of(score))) && set.remove(first);
             }
             case LIST -> {
                 boolean isThere = index < collection.length()
