@@ -45,7 +45,7 @@ export function Copies({ db, workers, partitions, prefix, wanted }) {
   const roleOf = (id) => (id === place?.primaryId ? "leader" : holders.includes(id) ? "follower" : null);
   return html`<${Card} title="Replicas of a key" name="copies" aside=${html`<p class="hint" role="status">${summaryOf(place, Object.values(answers))}</p>`}>
     <form class="row" onSubmit=${submit}>
-      <input class="mono" aria-label="Key" required autocomplete="off" spellcheck="false" placeholder="${prefix}demo-key"
+      <input class="mono" aria-label="Key" required autocomplete="off" placeholder="${prefix}demo-key"
         value=${key} onInput=${(event) => setKey(event.target.value)} />
       <button>Read all</button>
     </form>

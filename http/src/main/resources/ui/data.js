@@ -71,7 +71,7 @@ function Filters({ typed, onTyped, workers, worker, isTree, here }) {
   const go = (/** @type {Record<string, Key | null>} */ changed) => location.assign(here(changed));
   return html`<div class="filters" role="search">
     <${Field} label="Prefix">
-      ${(/** @type {string} */ id) => html`<input id=${id} class="mono" type="search" autocomplete="off" spellcheck="false" placeholder="all keys"
+      ${(/** @type {string} */ id) => html`<input id=${id} class="mono" type="search" autocomplete="off" placeholder="all keys"
         value=${typed} onInput=${(/** @type {Input} */ { target }) => onTyped(target.value)} />`}
     <//>
     <${Field} label="Stored on">
@@ -92,7 +92,7 @@ function OpenKey({ here }) {
   };
   return html`<${Card} title="Open or create a key">
     <form class="row" onSubmit=${submit}>
-      <input name="key" class="mono" aria-label="Key" autocomplete="off" spellcheck="false" placeholder="user:1" />
+      <input name="key" class="mono" aria-label="Key" autocomplete="off" placeholder="user:1" />
       <button>Open</button>
     </form>
   <//>`;

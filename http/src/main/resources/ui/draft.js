@@ -55,6 +55,6 @@ export function DraftField({ label, draft, rows, isReadOnly, onChange }) {
   }
   const onInput = (/** @type {{ target: HTMLTextAreaElement }} */ { target }) => onChange({ ...draft, text: target.value });
   return html`<${Field} label=${draft.form === "hex" ? `${label}, in hexadecimal` : label} hint=${draft.form === "crlf" && "Lines end with CRLF, as they are stored."}>
-    ${(/** @type {string} */ id) => html`<textarea id=${id} class="mono" rows=${rows} spellcheck=${false} readonly=${isReadOnly} value=${draft.text} onInput=${onInput}></textarea>`}
+    ${(/** @type {string} */ id) => html`<textarea id=${id} class="mono" rows=${rows} readonly=${isReadOnly} value=${draft.text} onInput=${onInput}></textarea>`}
   <//>`;
 }

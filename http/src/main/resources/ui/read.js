@@ -63,7 +63,7 @@ export function ReadKey({ db, rights, workers, prefix, written, onChanged }) {
   return html`<${Card} title="Read a key" name="read" aside=${html`<a href=${hrefOf("data")}>List all keys</a>`}>
     <form onSubmit=${submit}>
       <${Field} label="Key">
-        ${(id) => html`<input id=${id} class="mono" required autocomplete="off" spellcheck="false" placeholder="${prefix}demo-key"
+        ${(id) => html`<input id=${id} class="mono" required autocomplete="off" placeholder="${prefix}demo-key"
           value=${key} onInput=${(event) => setKey(event.target.value)} />`}
       <//>
       <div class="row two">

@@ -103,7 +103,7 @@ function Search({ db, name, text, offset, fields, here }) {
   return html`<${Card} title="Search" name="keys" aside=${html`<code><${Text} text=${name} /></code>`}>
     <form class="row" role="search" onSubmit=${submit}>
       <${Field} label="Query">
-        ${(/** @type {string} */ id) => html`<input id=${id} class="mono" type="search" autocomplete="off" spellcheck="false" placeholder="* for all, or words, @tag:{a}, @number:[1 5]"
+        ${(/** @type {string} */ id) => html`<input id=${id} class="mono" type="search" autocomplete="off" placeholder="* for all, or words, @tag:{a}, @number:[1 5]"
           value=${typed} onInput=${(/** @type {Input} */ { target }) => setTyped(target.value)} />`}
       <//>
       <button class="primary">Search</button>

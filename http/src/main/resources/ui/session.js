@@ -125,7 +125,7 @@ export function SignIn({ ended, optional, onSignedIn }) {
     <form class="card" method="post" onSubmit=${submit}>
       <h1><img src="/ui/icon.svg" alt="" width="32" height="32" /> Sign in to Quorate</h1>
       <${Field} label="Username">
-        ${(id) => html`<input id=${id} ref=${first} name="username" placeholder="default" autocomplete="username" autocapitalize="none" spellcheck="false"
+        ${(id) => html`<input id=${id} ref=${first} name="username" placeholder="default" autocomplete="username" autocapitalize="none"
           value=${name} onInput=${(event) => setName(event.target.value)} />`}
       <//>
       <${Field} label="Password">

@@ -84,7 +84,7 @@ export function Watch({ db, first, onOpen }) {
   return html`<${Card} title="Watch" name="watch">
     <form class="row" onSubmit=${submit}>
       <${Field} label="Prefix">
-        ${(id) => html`<input id=${id} class="mono" autocomplete="off" spellcheck="false" placeholder="all keys"
+        ${(id) => html`<input id=${id} class="mono" autocomplete="off" placeholder="all keys"
           readonly=${running} value=${prefix} onInput=${(event) => setPrefix(event.target.value)} />`}
       <//>
       <button class=${running ? "" : "primary"}>${running ? "Stop" : "Start"}</button>

@@ -47,11 +47,11 @@ export function WriteKey({ db, workers, prefix, onWritten }) {
   return html`<${Card} title="Write a key" name="write" aside=${html`<p class="hint">In database ${db}</p>`}>
     <form onSubmit=${submit}>
       <${Field} label="Key">
-        ${(id) => html`<input id=${id} class="mono" required autocomplete="off" spellcheck="false" placeholder="${prefix}demo-key"
+        ${(id) => html`<input id=${id} class="mono" required autocomplete="off" placeholder="${prefix}demo-key"
           value=${key} onInput=${(event) => setKey(event.target.value)} />`}
       <//>
       <${Field} label="Value">
-        ${(id) => html`<textarea id=${id} class="mono" rows="2" spellcheck="false" placeholder="demo-value"
+        ${(id) => html`<textarea id=${id} class="mono" rows="2" placeholder="demo-value"
           value=${value} onInput=${(event) => setValue(event.target.value)}></textarea>`}
       <//>
       <div class="row">

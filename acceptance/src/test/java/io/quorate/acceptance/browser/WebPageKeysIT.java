@@ -658,6 +658,15 @@ class WebPageKeysIT {
     }
 
     @Test
+    void namesAndValuesAreNotSpellChecked() {
+        try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
+            assertThat(field(card(page, "Write a key"), "Value")).isVisible();
+            assertThat(page.locator("input, textarea").evaluateAll("all => all.filter(it => it.spellcheck).length"))
+                    .isEqualTo(0);
+        }
+    }
+
+    @Test
     void theKeyListIsASingleTabStop() {
         put("w1", "stop/a", "v");
         put("w1", "stop/b", "v");
