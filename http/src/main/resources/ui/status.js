@@ -3,6 +3,7 @@
 import { html, useEffect, useRef } from "./vendor/htm-preact-standalone.js";
 import { CONDITION_WORDS, SKEW_WARNING_MILLIS, transfersOf } from "./cluster.js";
 import { DiskCells } from "./disk.js";
+import { counted } from "./format.js";
 import { Card, Table } from "./parts.js";
 
 const SHOWN_TRANSFERS = 4;
@@ -92,7 +93,7 @@ export function Healing({ cluster }) {
   return html`<${Card} title="Replication" name="healing">
     <p class="headline">
       ${remaining === 0
-        ? `All ${total.toLocaleString()} partitions have ${summary.replicas} replicas.`
+        ? `All ${total.toLocaleString()} partitions have ${counted(summary.replicas, "replica")}.`
         : `${(total - remaining).toLocaleString()} of ${total.toLocaleString()} partitions are fully replicated.`}
       ${remaining > 0 && worst > remaining && html` <b>${worst - remaining} of ${worst} repaired.</b>`}
     </p>
