@@ -1,6 +1,5 @@
 // Arguments: the Redis URL of each node. Runs a graph at each, and prints "waiting" when one is to be killed.
 const assert = require("node:assert/strict");
-const { once } = require("node:events");
 const { Annotation, END, START, StateGraph } = require("@langchain/langgraph");
 const { RedisSaver } = require("@langchain/langgraph-checkpoint-redis");
 const { toArray, until } = require("./support.cjs");
@@ -31,7 +30,8 @@ async function assertComplete(graph, config) {
 
 async function main(urls) {
   const savers = await Promise.all(urls.map((url) => RedisSaver.fromUrl(url)));
-  const killed = Promise.race(savers.map((saver) => once(saver.client, "error").then(() => saver)));
+  // The listener must stay: a client that reconnects while the process is still exiting gets a second error.
+  const killed = new Promise((resolve) => savers.forEach((saver) => saver.client.on("error", () => resolve(saver))));
   const stopped = killed.then((saver) => saver.client.disconnect());
   const runs = savers.map((saver, index) => {
     const graph = compile(saver, (step) => step === INTERRUPTED_STEP && stopped);
