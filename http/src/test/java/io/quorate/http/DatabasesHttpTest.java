@@ -5,6 +5,7 @@ import static io.quorate.http.HttpFixture.send;
 import static io.quorate.http.HttpFixture.sendBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.Revision;
@@ -165,6 +166,16 @@ class DatabasesHttpTest {
         assertThat(member("GET", "/kv" + query + "&count=true", "count")).isEqualTo("" + expected.size());
         send(port, "DELETE", "/kv" + query + "&confirm=yes");
         assertThat(worker.records).containsOnlyKeys(others);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 2", "%7B, 1"})
+    void aCountStaysInItsDatabaseAtALeaderOfThePreviousRelease(String prefix, String count) throws IOException {
+        worker.level = FeatureLevel.V0_6;
+        store(16, "a", "{a}");
+        store(5, "written", "without", "a marker");
+
+        assertThat(member("GET", "/kv?count=true&prefix=" + prefix, "count")).isEqualTo(count);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.http;
 
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Consistency;
@@ -78,6 +79,7 @@ final class FakeWorkerService implements WorkerService {
 
     ClusterMap map = ClusterMap.EMPTY;
     String role = "leader";
+    volatile int level = FeatureLevel.CURRENT;
 
     /** Empty while the worker does not know it. */
     volatile Optional<Numbering> numbering = Optional.of(Numbering.DEFAULT);
@@ -211,9 +213,9 @@ final class FakeWorkerService implements WorkerService {
                 .limit(request.limit() + 1L)
                 .map(each -> new KeyedRecord(each.getKey(), each.getValue()))
                 .toList();
-        // As at a leader, a page has the keys of one database.
+        // As at a leader, a page has the keys of one database. Release 0.6.0 ends it only at a marker.
         List<KeyedRecord> page = wanted.stream()
-                .takeWhile(each -> Database.of(each.key()).equals(Database.of(request.start())))
+                .takeWhile(each -> level == FeatureLevel.V0_6 || Database.of(each.key()).equals(Database.of(request.start())))
                 .limit(request.limit())
                 .toList();
         ReadOutcome.Served served = new ReadOutcome.Served(id, role, Consistency.LINEARIZABLE, new Revision(3, index));
@@ -222,6 +224,11 @@ final class FakeWorkerService implements WorkerService {
                 page.size(),
                 wanted.stream().skip(page.size()).map(KeyedRecord::key).findFirst(),
                 served)));
+    }
+
+    @Override
+    public int level() {
+        return level;
     }
 
     private int partitionOf(Bytes key) {

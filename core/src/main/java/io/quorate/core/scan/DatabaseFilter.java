@@ -1,5 +1,7 @@
 package io.quorate.core.scan;
 
+import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.api.ScanDetail;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.api.ScanOutcome;
@@ -14,6 +16,11 @@ import java.util.function.UnaryOperator;
  * page where one of them begins, so it is skipped unread.
  */
 public record DatabaseFilter(KeyPrefix prefix) implements UnaryOperator<ScanOutcome.Page> {
+    /** A leader of release 0.6.0 also counts markers, and the keys of a database that has none. */
+    public static ScanDetail detailToCount(int level) {
+        return level > FeatureLevel.V0_6 ? ScanDetail.COUNT : ScanDetail.KEYS;
+    }
+
     @Override
     public ScanOutcome.Page apply(ScanOutcome.Page page) {
         List<KeyedRecord> records = page.records().stream()

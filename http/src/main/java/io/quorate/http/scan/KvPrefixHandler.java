@@ -182,14 +182,10 @@ public final class KvPrefixHandler {
 
     private void scannedCount(Request request) {
         KeyPrefix prefix = request.prefix();
-        // A leader of release 0.6.0 counts an internal record at the start of each unsharded database.
-        boolean needsKeys = request.calls().service().level() <= FeatureLevel.V0_6
-                && prefix.name().isEmpty()
-                && !prefix.equals(KeyPrefix.of(Database.SHARDED));
         var scan = new CountScan(
                 request.calls().partitioning(),
                 prefix.stored(),
-                needsKeys ? ScanDetail.KEYS : ScanDetail.COUNT,
+                DatabaseFilter.detailToCount(request.calls().service().level()),
                 new DatabaseFilter(prefix));
         Runnable release = admit();
         run(request.calls(), scan, ClientRequest.Scan::new, () -> {

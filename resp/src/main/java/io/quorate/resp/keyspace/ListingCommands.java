@@ -14,6 +14,7 @@ import io.quorate.core.redis.Glob;
 import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.scan.CountScan;
+import io.quorate.core.scan.DatabaseFilter;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.key.ListingCalls;
@@ -86,7 +87,8 @@ public final class ListingCommands {
 
     public static Prepared.Exclusive count(ClientState client, DatabaseScans scans) {
         return Prepared.inTurn(client.registry.listings, client, callback -> {
-            CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY);
+            ScanDetail detail = DatabaseFilter.detailToCount(client.gateway.service().level());
+            CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, detail);
             scan.run(
                     scans::scan,
                     () -> callback.accept(

@@ -8,6 +8,7 @@ import io.quorate.api.ScanRequest;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.redis.Glob;
 import io.quorate.core.scan.OmittedValues;
@@ -91,7 +92,7 @@ final class PageBuilder {
         bytesExamined += state instanceof Lookup.Found(Record found) ? bytes(key, found) : key.length();
         if (state instanceof Lookup.Found(Record record)
                 && !record.expiredAt(logTimeMillis)
-                && prefix.contains(key)
+                && (prefix.contains(key) || isProbedMarker(key))
                 && matches(key)) {
             count++;
             expiresMillis = Math.min(expiresMillis, record.expiresMillis());
@@ -101,6 +102,11 @@ final class PageBuilder {
                 add(key, omitsValue ? OmittedValues.of(record) : StoredCollection.summarize(record));
             }
         }
+    }
+
+    /** A gateway of release 0.6.0 skips a database only if it finds its marker, with a page of one byte. */
+    private boolean isProbedMarker(Bytes key) {
+        return request.maxBytes() == 1 && InternalRecord.MARKER.is(key);
     }
 
     /** The gateway matches the names of escaped keys, and reports a match that gives up. */

@@ -13,6 +13,8 @@ import io.quorate.api.Revision;
 import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
+import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
@@ -82,6 +84,26 @@ final class MemoryRangeTest {
         assertThat(keys("a/", "a/3")).containsExactly("a/3=1", "a/4=2");
         assertThat(keys("", "")).containsExactly("a/2=1", "a/3=1", "a/4=2", "b=1");
         assertThat(keys("c", "")).isEmpty();
+    }
+
+    /** Unless it finds the marker, that release lists the keys of the database among the sharded ones. */
+    @Test
+    void onlyTheProbeOfThePreviousReleaseFindsAMarker() {
+        Database database = Database.UNSHARDED.getFirst();
+        Bytes marker = InternalRecord.MARKER.in(database);
+        Bytes key = database.stored(key("a"));
+        store.put(marker, Entries.record("").withValue(InternalRecord.MARKER_VALUE));
+        store.put(key, Entries.record("1"));
+
+        ScannedPage probed = table.range(marker, marker, 1)
+                .page(
+                        new ScanRequest(0, marker, marker, 1, 1, ScanDetail.VALUES),
+                        (within, first, most) -> RecordChunk.of(within, stored(first, most)));
+
+        assertThat(probed.records()).containsExactly(new KeyedRecord(marker, store.get(marker)));
+        assertThat(page(marker.toString(), marker, 1, ScanDetail.VALUES).records())
+                .extracting(KeyedRecord::key)
+                .containsExactly(key);
     }
 
     @Test
