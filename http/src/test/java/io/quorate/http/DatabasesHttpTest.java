@@ -5,12 +5,12 @@ import static io.quorate.http.HttpFixture.send;
 import static io.quorate.http.HttpFixture.sendBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
 import io.quorate.core.key.Numbering;

@@ -1,6 +1,5 @@
 package io.quorate.http;
 
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Consistency;
@@ -24,6 +23,7 @@ import io.quorate.core.activity.Traffic;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
@@ -215,7 +215,8 @@ final class FakeWorkerService implements WorkerService {
                 .toList();
         // As at a leader, a page has the keys of one database. Release 0.6.0 ends it only at a marker.
         List<KeyedRecord> page = wanted.stream()
-                .takeWhile(each -> level == FeatureLevel.V0_6 || Database.of(each.key()).equals(Database.of(request.start())))
+                .takeWhile(each ->
+                        level == FeatureLevel.V0_6 || Database.of(each.key()).equals(Database.of(request.start())))
                 .limit(request.limit())
                 .toList();
         ReadOutcome.Served served = new ReadOutcome.Served(id, role, Consistency.LINEARIZABLE, new Revision(3, index));

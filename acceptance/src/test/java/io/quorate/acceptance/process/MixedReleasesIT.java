@@ -129,6 +129,15 @@ class MixedReleasesIT {
                 .containsExactly("expiring", "list");
     }
 
+    /** The earlier release would take the keys of a database without a marker for sharded ones, and flush them with those. */
+    private static void checkNewDatabases(MixedReleaseCluster cluster, QuorateClient client) {
+        IntStream.range(2, 10)
+                .forEach(each -> client.database(each).put("over HTTP", "v").orThrow());
+        try (Jedis redis = RedisLoad.connect(cluster, "w4")) {
+            assertThat(redis.keys("*over HTTP")).isEmpty();
+        }
+    }
+
     /** Counts the keys that the earlier release has written, and trims its list. */
     private static void checkEarlierData(MixedReleaseCluster cluster) {
         try (Jedis redis = RedisLoad.connect(cluster, "w1")) {
@@ -156,6 +165,7 @@ class MixedReleasesIT {
     private void upgrade(MixedReleaseCluster cluster, QuorateClient client, Path earlier, Path present) {
         replace(cluster, present, "w1");
         checkDatabase(client.database(1));
+        checkNewDatabases(cluster, client);
         cluster.awaitStatistics();
         replace(cluster, present, "c1", "c2", "c3", "w2");
         checkDatabase(client.database(1));

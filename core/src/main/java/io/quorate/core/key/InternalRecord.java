@@ -1,10 +1,15 @@
 package io.quorate.core.key;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Command;
+import io.quorate.api.Condition;
+import io.quorate.api.Lifetime;
 import io.quorate.api.Partitioning;
 import io.quorate.api.Value;
+import io.quorate.api.WriteRequest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +119,19 @@ public enum InternalRecord {
     /** Whether a record is a {@link #MARKER}, and not a value in its place. */
     public static boolean isMarker(Bytes storedKey, Value value) {
         return value.contentType().equals(MARKER_VALUE.contentType()) && MARKER.is(storedKey);
+    }
+
+    /** Returns the commands that store the missing markers of the databases in which a write can create keys. */
+    public static List<Command> markersFor(WriteRequest request, Predicate<Bytes> isWritable) {
+        return request.commands().stream()
+                .filter(each ->
+                        each instanceof Command.Put || each instanceof Command.Add || each instanceof Command.Replicate)
+                .map(each -> Database.of(each.key()))
+                .filter(database -> !database.isSharded() && isWritable.test(MARKER.in(database)))
+                .distinct()
+                .<Command>map(database ->
+                        new Command.Put(MARKER.in(database), MARKER_VALUE, new Condition.Absent(), Lifetime.FOREVER))
+                .toList();
     }
 
     /** Returns the names of a migration's positions and of its stale keys, with this hash tag. */

@@ -1,10 +1,10 @@
 package io.quorate.core.scan;
 
-import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.api.ScanDetail;
 import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
+import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
 import java.util.List;

@@ -8,7 +8,6 @@ import io.quorate.api.ScanDetail;
 import io.quorate.api.ScanOutcome;
 import io.quorate.api.ScanRequest;
 import io.quorate.api.Value;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.message.ClientRequest;

@@ -87,7 +87,8 @@ public final class ListingCommands {
 
     public static Prepared.Exclusive count(ClientState client, DatabaseScans scans) {
         return Prepared.inTurn(client.registry.listings, client, callback -> {
-            ScanDetail detail = DatabaseFilter.detailToCount(client.gateway.service().level());
+            ScanDetail detail =
+                    DatabaseFilter.detailToCount(client.gateway.service().level());
             CountScan scan = new CountScan(scans.partitioning(), Bytes.EMPTY, detail);
             scan.run(
                     scans::scan,

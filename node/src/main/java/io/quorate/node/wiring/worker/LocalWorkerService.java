@@ -1,6 +1,7 @@
 package io.quorate.node.wiring.worker;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Problem;
 import io.quorate.api.ReadOutcome;
@@ -12,12 +13,15 @@ import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Member;
+import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.ProcessId;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.key.Database;
+import io.quorate.core.key.InternalRecord;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -167,10 +171,33 @@ record LocalWorkerService(
 
     @Override
     public void write(WriteRequest request, long timeoutMillis, Consumer<Outcome> callback) {
-        send(
-                new ClientRequest.Write(request),
+        List<Command> markers = level() < FeatureLevel.V0_7
+                ? InternalRecord.markersFor(request, access.of(caller)::canWrite)
+                : List.of();
+        write(request, markers, timeoutMillis, callback);
+    }
+
+    /** Stores the markers first. The leader checks the caller's permission for them. */
+    private void write(WriteRequest request, List<Command> markers, long timeoutMillis, Consumer<Outcome> callback) {
+        if (markers.isEmpty()) {
+            var converting = new Converting<>(callback, response -> ((ClientReply.Written) response).outcome());
+            send(new ClientRequest.Write(request), timeoutMillis, converting);
+            return;
+        }
+        long start = loop.now().monotonicNanos();
+        loop.request(
+                caller.user(),
+                new ClientRequest.Write(WriteRequest.of(markers.getFirst())),
                 timeoutMillis,
-                new Converting<>(callback, response -> ((ClientReply.Written) response).outcome()));
+                response -> {
+                    long left = timeoutMillis - (loop.now().monotonicNanos() - start) / Now.NANOS_PER_MILLI;
+                    switch (((ClientReply.Written) response).outcome()) {
+                        case Outcome.NotApplied refused -> callback.accept(refused);
+                        case Outcome.Unknown unknown ->
+                            callback.accept(new Outcome.NotApplied(Problem.NO_LEADER, unknown.detail()));
+                        default -> write(request, markers.subList(1, markers.size()), left, callback);
+                    }
+                });
     }
 
     @Override
