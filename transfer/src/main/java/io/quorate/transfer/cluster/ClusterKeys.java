@@ -118,7 +118,7 @@ public final class ClusterKeys implements ClusterReads {
     }
 
     public List<Optional<Record>> read(List<Bytes> keys) throws RequestFailedException {
-        return checked(stored().getRecords(keys)::orThrow);
+        return keys.isEmpty() ? List.of() : checked(stored().getRecords(keys)::orThrow);
     }
 
     /** Returns false if that cannot be determined. */
