@@ -86,6 +86,8 @@ class DatabaseTransferIT {
             assertThat(quorate(0, command)).as(command).contains(PREFIX_HINT);
             assertThat(quorate(0, command + " --db 16")).as(command).doesNotContain("--db");
         }
+        assertThat(quorate(0, "scan --count"))
+                .contains("Database 16 has no keys, but database 0 has some. Add --db 0.");
         assertThat(quorate(4, "get user:42 --db 16")).doesNotContain("--db");
         assertThat(quorate(4, "get user:43")).doesNotContain("--db");
         assertThat(quorate(0, "get user:42 --db 0")).isEqualToIgnoringWhitespace("Ada");
@@ -184,6 +186,23 @@ class DatabaseTransferIT {
         assertThat(keys(0)).containsOnly("user:42");
         assertThat(keys(5)).containsOnly("old:user:42", "old:other");
         assertThat(keys(16)).isEmpty();
+    }
+
+    @Test
+    void aRestoreSaysWhenADatabaseGetsAnotherNumber(@TempDir Path backup) {
+        try (ClusterUnderTest source = ClusterUnderTest.inOneProcess(
+                "sharded-zero", "--workers=1", "--replicas=1", "--write-quorum=1", "--partitions=2")) {
+            for (String command : List.of("put user:42 Ada", "backup start " + backup, "backup stop")) {
+                new CommandRun(command + " --controller " + source.address("c1")).awaitExit(0);
+            }
+        }
+
+        assertThat(quorate(0, "restore --prefix user: " + backup))
+                .contains("Database 0 is restored to database 16, because", "With --db N")
+                .doesNotContain("Database 16 is");
+        assertThat(keys(0)).isEmpty();
+        assertThat(quorate(0, "restore --prefix user: --db 0 " + backup)).doesNotContain("is restored to");
+        assertThat(keys(0)).containsOnly("user:42");
     }
 
     @Test

@@ -73,6 +73,17 @@ public final class DatabaseOption {
         return number.isEmpty() && name.isEmpty() ? KeyPrefix.ALL : KeyPrefix.of(of(number, name, numbering), name);
     }
 
+    /** Returns a sentence for each database that gets another number in a transfer from sharded to sharded. */
+    public static List<String> renumbered(String verb, KeyPrefix scope, Numbering source, Numbering target) {
+        return (scope.spansDatabases() ? Database.ALL : List.of(scope.database()))
+                .stream()
+                        .filter(each -> source.number(each) != target.number(each))
+                        .map(each -> "Database " + source.number(each) + " is " + verb + " to database "
+                                + target.number(each)
+                                + ", because the sharded databases of the two clusters have different numbers.")
+                        .toList();
+    }
+
     /** Returns the hint for a key that is missing, if no database was given and the user finds it in database 0. */
     public Optional<String> keyHint(QuorateClient client, Bytes key) {
         return shardedIfOnlyInZero(
@@ -89,8 +100,10 @@ public final class DatabaseOption {
     public Optional<String> prefixHint(QuorateClient client, String prefix) {
         ListOptions first = ListOptions.of(prefix).pageSize(1);
         return shardedIfOnlyInZero(client, each -> each.list(first).iterator().hasNext())
-                .map(sharded -> "No key in database " + sharded + " has the prefix '" + prefix
-                        + "', but some in database 0 do. Add --db 0.");
+                .map(sharded -> prefix.isEmpty()
+                        ? "Database " + sharded + " has no keys, but database 0 has some. Add --db 0."
+                        : "No key in database " + sharded + " has the prefix '" + prefix
+                                + "', but some in database 0 do. Add --db 0.");
     }
 
     private Optional<Integer> shardedIfOnlyInZero(QuorateClient client, Predicate<QuorateClient> hasIt) {

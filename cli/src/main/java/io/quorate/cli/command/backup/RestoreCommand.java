@@ -222,6 +222,10 @@ public final class RestoreCommand extends RemoteCommand {
         KeyPrefix scope = DatabaseOption.scope(from, Objects.requireNonNullElse(prefix, ""), backup.numbering());
         Numbering numbering = destination.keys().numbering();
         ToIntFunction<Database> numbers = each -> from.flatMap(mapping::target).orElse(numbering.number(each));
+        List<String> renumbered = DatabaseOption.renumbered("restored", scope, backup.numbering(), numbering);
+        if (from.isEmpty() && !renumbered.isEmpty()) {
+            out.note(String.join(" ", renumbered) + " With --db N, a database keeps its number.");
+        }
         if (!acceptsLoss) {
             checkRoom(backup, scope, numbers, destination);
         }

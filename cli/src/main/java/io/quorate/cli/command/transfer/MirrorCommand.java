@@ -6,9 +6,7 @@ import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.ShutdownHook;
 import io.quorate.cli.command.key.BulkClient;
 import io.quorate.client.ListOptions;
-import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
-import io.quorate.core.key.Numbering;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.net.HostPort;
@@ -18,7 +16,6 @@ import io.quorate.transfer.mirror.ClusterSite;
 import io.quorate.transfer.mirror.Mirror;
 import io.quorate.transfer.mirror.MirrorMetrics;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -101,7 +98,8 @@ public final class MirrorCommand extends RemoteCommand {
         if (source.id().equals(target.id())) {
             throw CommandFailedException.usage("--to refers to the source cluster. Specify a different cluster.");
         }
-        noteNumbers(scope, source.numbering(), target.numbering());
+        DatabaseOption.renumbered("mirrored", scope, source.numbering(), target.numbering())
+                .forEach(out::note);
         if (!prefix.isEmpty()) {
             database.prefixHint(source.cluster().keys().client(), prefix).ifPresent(out::note);
         }
@@ -127,15 +125,6 @@ public final class MirrorCommand extends RemoteCommand {
                 throw CommandFailedException.usage(
                         "The keys are copied, but not the search indexes or function libraries that the warnings above name."
                                 + " Remove the cause, and run the command again.");
-            }
-        }
-    }
-
-    private void noteNumbers(KeyPrefix scope, Numbering source, Numbering target) {
-        for (Database each : scope.spansDatabases() ? Database.ALL : List.of(scope.database())) {
-            if (source.number(each) != target.number(each)) {
-                out.note("Database " + source.number(each) + " is mirrored to database " + target.number(each)
-                        + ", because the sharded databases of the two clusters have different numbers.");
             }
         }
     }
