@@ -28,7 +28,7 @@ public record Numbering(int sharded) {
 
     /** Returns a stored key or prefix for a message or a log, as in {@code 'user:42' in database 0}. */
     public String describe(Bytes stored) {
-        return describe(quoted(stored), Database.of(stored));
+        return InternalRecord.FUNCTIONS.is(stored) ? quoted(stored) : describe(quoted(stored), Database.of(stored));
     }
 
     /** Returns several stored keys, as in {@code 'a', 'b' in database 0; 'c' in database 1}. */
