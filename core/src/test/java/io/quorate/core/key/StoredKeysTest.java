@@ -87,6 +87,7 @@ class StoredKeysTest {
             assertThat(KeyPrefix.ALL.contains(record)).isFalse();
             assertThat(PROFILE.describe(record)).doesNotContain("redis:", ".quorate-");
         });
+        assertThat(PROFILE.describe(records.getFirst())).isEqualTo("the libraries of functions");
     }
 
     @Test

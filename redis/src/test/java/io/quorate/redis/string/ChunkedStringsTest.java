@@ -45,11 +45,12 @@ class ChunkedStringsTest {
         };
     }
 
+    private static Bytes storedKey(String name) {
+        return new Database(1).stored(Bytes.utf8(name));
+    }
+
     private Value stored(String key) {
-        return partition
-                .unexpired(new Database(1).stored(Bytes.utf8(key)))
-                .orElseThrow()
-                .value();
+        return partition.unexpired(storedKey(key)).orElseThrow().value();
     }
 
     private void assertNumber(long expected, Object... command) {
@@ -201,14 +202,14 @@ class ChunkedStringsTest {
         chunkAbove(THRESHOLD);
         partition.call("APPEND", "key", PartitionFixture.bytes(new Random(1), 30_000));
         partition.call("SETRANGE", "key", 50_000, Bytes.wrap(new byte[1]));
-        Bytes copy = Bytes.utf8("copy");
+        Bytes copy = storedKey("copy");
         Bytes source = Bytes.EMPTY;
         long cursor = 0;
         do {
             var page = TransferCommands.page(
-                    partition.run(TransferCommands.read(Bytes.utf8("key"), cursor, elementsPerPart)));
+                    partition.run(TransferCommands.read(storedKey("key"), cursor, elementsPerPart)));
             cursor = page.next();
-            Bytes target = cursor == 0 ? copy : Bytes.utf8("staging" + cursor);
+            Bytes target = cursor == 0 ? copy : storedKey("staging" + cursor);
             assertThat(partition.run(TransferCommands.write(
                             copy, source, target, Optional.empty(), Lifetime.FOREVER, page.elements())))
                     .isEqualTo(Reply.OK);
