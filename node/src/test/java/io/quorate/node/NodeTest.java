@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.config.Role;
 import io.quorate.node.config.TestConfigs;
+import io.quorate.node.metadata.ratis.RatisGroups;
 import io.vertx.core.Vertx;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -31,8 +29,13 @@ class NodeTest {
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
-        Map<String, String> variables =
-                Map.of("DATA_DIR", directory.toString(), "PORT", freePort(), "PEER_PORT", freePort());
+        Map<String, String> variables = Map.of(
+                "DATA_DIR",
+                directory.toString(),
+                "PORT",
+                "" + RatisGroups.freePort(),
+                "PEER_PORT",
+                "" + RatisGroups.freePort());
         controller = Node.sharingProcess(TestConfigs.of(Role.CONTROLLER, variables), vertx, 1, exit::complete);
         controller.start();
     }
@@ -41,12 +44,6 @@ class NodeTest {
     void stop() {
         controller.stop();
         vertx.close().await();
-    }
-
-    private static String freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return Integer.toString(socket.getLocalPort());
-        }
     }
 
     private Thread updater() {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Settings for groups of controllers on free ports of the loopback address. */
-final class RatisGroups {
+public final class RatisGroups {
     private static final String LOOPBACK = "127.0.0.1";
 
     /** On a machine that is busy with other tests, a healthy leader may stall for a second. */
@@ -68,7 +68,7 @@ final class RatisGroups {
                 .toList();
     }
 
-    private static synchronized int freePort() {
+    public static synchronized int freePort() {
         while (nextPort <= LAST_PORT) {
             try (ServerSocket socket = new ServerSocket(nextPort++, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
