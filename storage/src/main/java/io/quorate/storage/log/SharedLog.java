@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * durable, so a crash can tear only the last block and any other invalid block is corruption ({@link SegmentChain}). A
  * failed block write or sync is never retried; it fails the log permanently.
  *
- * <p>{@link LogOpener} recovers a log. Only {@link #append} is confined to one thread.
+ * <p>{@link LogOpener} recovers a log. Only {@link #append}, {@link #retainUnsynced} and {@link #writtenSequence} are
+ * confined to one thread.
  */
 public final class SharedLog implements AutoCloseable {
     /** The maximum record size; {@link LogSettings} may lower it. */
@@ -41,6 +42,7 @@ public final class SharedLog implements AutoCloseable {
     private final LogListener listener;
     private final SegmentCatalog catalog;
     private final PendingRecords pending;
+    private final UnsyncedRecords unsynced;
     private final LogWriter writer;
     private final SegmentMaintenance maintenance;
     private final SegmentAllocator allocator;
@@ -55,7 +57,8 @@ public final class SharedLog implements AutoCloseable {
         catalog = new SegmentCatalog(start.older(), start.info());
         pending = new PendingRecords(settings, start.info().lastSequence() + 1, writerWakeup::signal);
         writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal);
-        maintenance = new SegmentMaintenance(catalog, allocator, writerWakeup::signal);
+        unsynced = new UnsyncedRecords(start.logId(), start.info().lastSequence());
+        maintenance = new SegmentMaintenance(catalog, allocator, unsynced, writerWakeup::signal);
     }
 
     void start() {
@@ -105,7 +108,27 @@ public final class SharedLog implements AutoCloseable {
             fail(new IOException("The disk is not keeping up: " + pending.pendingBytes()
                     + " bytes of log records are pending, above the limit of " + settings.pendingLimitBytes()));
         }
-        return pending.append(record);
+        long sequence = pending.append(record);
+        unsynced.add(sequence, record, durableSequence());
+        return sequence;
+    }
+
+    /**
+     * Sets whether {@link #append} also hands each record to the operating system. The file for that is created in the
+     * background, once there is space, and stays until the log is opened again.
+     */
+    public void retainUnsynced(boolean retains) {
+        if (unsynced.want(retains)) {
+            maintenanceWakeup.signal();
+        }
+    }
+
+    /**
+     * The sequence number up to which all records survive the death of the process, though not a power failure. It never
+     * decreases. It advances with {@link #append}, or with {@link #durableSequence} past a record that was not retained.
+     */
+    public long writtenSequence() {
+        return unsynced.writtenSequence(durableSequence());
     }
 
     /** Wakes the writer. Calling this once after several appends lets them share a block. */

@@ -123,6 +123,11 @@ class GroupCommitTest {
         }
 
         @Override
+        public ByteBuffer map(String name) throws IOException {
+            return files.map(name);
+        }
+
+        @Override
         public void rename(String name, String newName) throws IOException {
             files.rename(name, newName);
         }

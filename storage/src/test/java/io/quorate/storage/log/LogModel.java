@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.storage.log.disk.FaultyLogFiles;
+import io.quorate.storage.log.disk.Tear;
 import java.io.IOException;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 /** A log on a faulty disk, with a model of the records that must survive. */
 final class LogModel {
@@ -13,6 +15,7 @@ final class LogModel {
     private final LogHarness harness = new LogHarness(files);
     private final TreeMap<Long, Bytes> appended = new TreeMap<>();
     private long acknowledged;
+    private long written;
     private long released;
     private int opened;
 
@@ -36,6 +39,7 @@ final class LogModel {
         opened++;
         long last = clean.lastSequence();
         assertThat(last).as("durable records survive").isGreaterThanOrEqualTo(acknowledged());
+        assertThat(last).as("written records survive the process").isGreaterThanOrEqualTo(written);
         assertThat(clean.firstSequence())
                 .as("only released records are discarded")
                 .isLessThanOrEqualTo(Math.max(1, released));
@@ -54,6 +58,14 @@ final class LogModel {
         long sequence = harness.log().append(record.asBuffer());
         assertThat(appended.put(sequence, record)).isNull();
         assertThat(sequence).isEqualTo(appended.size() == 1 ? sequence : appended.lowerKey(sequence) + 1);
+        assertThat(harness.log().writtenSequence()).isBetween(Math.max(written, acknowledged()), sequence);
+        written = harness.log().writtenSequence();
+    }
+
+    /** Restores power. Only the durable records must have survived. */
+    void powerOn(Tear tear, RandomGenerator random) {
+        files.powerOn(tear, random);
+        written = 0;
     }
 
     /** Writes until nothing is pending or the disk is full. */

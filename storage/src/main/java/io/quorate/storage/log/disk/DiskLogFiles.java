@@ -65,6 +65,16 @@ public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption>
                 channel(name, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)), false);
     }
 
+    /** Reads the pages in advance, so that their first use does not wait for the disk. */
+    @Override
+    public ByteBuffer map(String name) throws IOException {
+        try (FileChannel channel =
+                FileChannel.open(directory.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            return channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size())
+                    .load();
+        }
+    }
+
     @Override
     public void rename(String name, String newName) throws IOException {
         Files.move(directory.resolve(name), directory.resolve(newName), StandardCopyOption.ATOMIC_MOVE);
