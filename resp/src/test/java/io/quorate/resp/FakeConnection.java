@@ -105,7 +105,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 0,
                 1 << 20,
                 strictMultikey,
-                () -> new RedisConfig(false, 0, false, allowFlush, List.of()),
+                () -> RedisConfig.NONE.with(Optional.empty(), Optional.empty(), Optional.of(allowFlush)),
                 60,
                 redeliver,
                 memory,
