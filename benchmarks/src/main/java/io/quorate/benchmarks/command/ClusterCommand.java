@@ -3,6 +3,7 @@ package io.quorate.benchmarks.command;
 import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.benchmarks.stores.Machine;
+import io.quorate.benchmarks.stores.SyncLatency;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import java.io.IOException;
@@ -25,7 +26,11 @@ abstract class ClusterCommand extends ToolCommand {
     private @Nullable Path parent;
 
     Workspace workspace(int keys, int valueBytes) {
-        return new Workspace(Unchecked.io(this::createDirectory), new Content(valueBytes), keys);
+        return workspace(keys, valueBytes, SyncLatency.NONE);
+    }
+
+    Workspace workspace(int keys, int valueBytes, SyncLatency latency) {
+        return new Workspace(Unchecked.io(this::createDirectory), new Content(valueBytes), keys, latency);
     }
 
     /** Returns a workspace with this many MiB of large values. */

@@ -41,9 +41,9 @@ final class SocketDriver {
         try (Selector selector = Selector.open()) {
             try {
                 for (int i = 0; i < concurrency.connections(); i++) {
-                    InetSocketAddress address = routing.group(i).address();
+                    InetSocketAddress address = routing.address(i);
                     SelectionKey key = connect(address).register(selector, SelectionKey.OP_READ);
-                    connections.add(new LoadConnection(i, address, key, concurrency, codecFactory, workload));
+                    connections.add(new LoadConnection(address, key, concurrency, codecFactory, workload));
                     key.attach(connections.getLast());
                 }
                 serve(selector, timeout);

@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.load;
 
 import io.quorate.benchmarks.wire.Content;
-import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.HdrHistogram.Histogram;
@@ -13,7 +12,6 @@ final class TimedLoad implements Workload {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Load load;
-    private final Routing routing;
     private final RandomGenerator random;
     private final WriteTracker tracker;
     private final Timing timing;
@@ -30,11 +28,9 @@ final class TimedLoad implements Workload {
     private long missing;
     private String firstError = "";
 
-    TimedLoad(
-            Load load, Routing routing, long seed, WriteTracker tracker, Timing timing, MeasurementListener listener) {
+    TimedLoad(Load load, long seed, WriteTracker tracker, Timing timing, MeasurementListener listener) {
         long now = System.nanoTime();
         this.load = load;
-        this.routing = routing;
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         this.tracker = tracker;
         this.timing = timing;
@@ -52,16 +48,15 @@ final class TimedLoad implements Workload {
     }
 
     @Override
-    public boolean next(int connection, Request request) {
+    public boolean next(Request request) {
         long now = System.nanoTime();
         advanceTo(now);
         if (finished || !schedule.isDue(now)) {
             return false;
         }
         request.startNanos = schedule.take(now);
-        List<Integer> own = routing.group(connection).keys();
         request.action = load.kind();
-        request.key = own.isEmpty() ? random.nextInt(tracker.keys()) : own.get(random.nextInt(own.size()));
+        request.key = random.nextInt(tracker.keys());
         if (request.action == Action.PUT) {
             tracker.started(request);
         }

@@ -27,7 +27,8 @@ public final class BuildBenchmark {
             documents.load(redis);
             Mix.SESSIONS.load(redis, 1);
             Waiting.untilIdle(store);
-            try (PacedClients clients = new PacedClients(store, 1, random -> Mix.SESSIONS.next(random, 1))) {
+            try (PacedClients clients =
+                    new PacedClients(store, Mix.SESSIONS::gapNanos, random -> Mix.SESSIONS.next(random, 1))) {
                 Runnable pause = () -> plan.pause(ROUNDS);
                 measure(plan, clients, "warm-up", () -> plan.pause(WARM_UP_ROUNDS));
                 measure(plan, clients, "no index", pause);

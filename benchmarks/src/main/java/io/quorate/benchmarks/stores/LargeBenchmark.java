@@ -6,6 +6,7 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.ShortCommands;
 import io.quorate.benchmarks.report.LargeReport.Sample;
 import io.quorate.benchmarks.report.LargeReport.Subject;
+import io.quorate.benchmarks.wire.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +61,7 @@ public final class LargeBenchmark {
 
     /** Returns a message for each command that has failed. */
     public List<String> run() {
-        try (Store valkey = RedisStore.asynchronous(workspace)) {
+        try (Store valkey = RedisStore.start(workspace, RedisStore.REPLICAS, Wait.NOTHING)) {
             events.accept(valkey.version());
             Database database = new Database(valkey, DATABASE, plan.size());
             for (int round = 0; round < plan.rounds(); round++) {

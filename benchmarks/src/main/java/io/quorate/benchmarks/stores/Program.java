@@ -24,9 +24,13 @@ record Program(String title, String name, String debianPackage) {
      * @throws IllegalStateException with installation instructions, if it is not installed
      */
     Path path() {
+        return path("leave it out with --only or --with");
+    }
+
+    Path path(String alternative) {
         return found().orElseThrow(() -> new IllegalStateException(("%s is not installed. On Debian and Ubuntu:"
-                        + " sudo apt-get update && sudo apt-get install -y %s. Or leave it out with --only or --with.")
-                .formatted(name, debianPackage)));
+                        + " sudo apt-get update && sudo apt-get install -y %s. Or %s.")
+                .formatted(name, debianPackage, alternative)));
     }
 
     Optional<Path> found() {

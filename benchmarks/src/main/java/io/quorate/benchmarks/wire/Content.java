@@ -65,7 +65,7 @@ public final class Content {
         digits(out, key, KEY_DIGITS);
     }
 
-    private static void digits(ByteBuffer out, int number, int count) {
+    static void digits(ByteBuffer out, int number, int count) {
         int end = out.position() + count;
         int left = number;
         for (int at = end - 1; at >= end - count; at--) {

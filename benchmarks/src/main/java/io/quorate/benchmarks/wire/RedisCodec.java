@@ -16,6 +16,11 @@ public final class RedisCodec implements Codec {
     /** The limiter's window in milliseconds. */
     private static final byte[] LIMITER_END = bytes("\r\n$5\r\n60000\r\n");
 
+    private static final byte[] ZADD = bytes("*4\r\n$4\r\nZADD\r\n$6\r\nscores\r\n$7\r\n");
+    private static final int SCORE_DIGITS = 7;
+    private static final int MIN_SCORE = 1_000_000;
+    private static final byte[] KEY_LENGTH = bytes("\r\n$16\r\n");
+
     private static final byte[] LINE_END = bytes("\r\n");
     private static final int OVERHEAD_BYTES = 160;
     private static final int INCOMPLETE = -1;
@@ -105,6 +110,12 @@ public final class RedisCodec implements Codec {
             case LIMITER -> {
                 Content.key(out.put(LIMITER_START), key);
                 out.put(LIMITER_END);
+            }
+            case ZADD -> {
+                int score = MIN_SCORE + (int) ((Content.scatter(stamp) >>> Integer.SIZE) % (9 * MIN_SCORE));
+                Content.digits(out.put(ZADD), score, SCORE_DIGITS);
+                Content.key(out.put(KEY_LENGTH), key);
+                out.put(LINE_END);
             }
             case TRANSFER ->
                 out.put(command("MULTI"))

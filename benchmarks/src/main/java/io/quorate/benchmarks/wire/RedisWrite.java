@@ -12,6 +12,8 @@ public enum RedisWrite {
     LIMITER("*::"),
     /** A transaction that moves one unit between two keys of different partitions. */
     TRANSFER("+++*::"),
+    /** Gives a member of one sorted set a random score. */
+    ZADD(":"),
     MSET("+"),
     /** A read, which takes the place of the write. */
     MGET("*" + "$".repeat(RedisWrite.KEYS_PER_COMMAND));

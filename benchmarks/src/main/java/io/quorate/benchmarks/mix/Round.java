@@ -1,16 +1,17 @@
 package io.quorate.benchmarks.mix;
 
+import io.quorate.benchmarks.stores.Setup;
 import java.util.Locale;
 
 /**
- * The measurements of one minute. Resources are the totals of all servers.
+ * The measurements of one round. Resources are the totals of all servers.
  *
- * @param number counted from 1
+ * @param number 0 for the warm-up
  * @param stolenCores the steal time of a virtual machine, which delays servers and clients alike
  * @param firstError empty if there were no errors
  */
-public record Minute(
-        String store,
+public record Round(
+        Setup store,
         int number,
         double p50Millis,
         double p99Millis,
@@ -25,9 +26,9 @@ public record Minute(
     public String text() {
         return String.format(
                         Locale.ROOT,
-                        "%-7s %3d   p50 %5.1f   p99 %7.1f   max %7.1f ms   %.2f cores, %.2f stolen   %5.1f MB/s"
+                        "%-22s %3d   p50 %6.2f   p99 %7.2f   max %7.1f ms   %.2f cores, %.2f stolen   %5.1f MB/s"
                                 + "   %,d MiB, %,d on disk",
-                        store,
+                        store.title,
                         number,
                         p50Millis,
                         p99Millis,
