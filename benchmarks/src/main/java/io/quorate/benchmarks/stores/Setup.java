@@ -48,7 +48,8 @@ public enum Setup {
             case WAITAOF -> RedisStore.start(workspace, RedisStore.REPLICAS, Wait.DISKS);
             case ETCD -> EtcdStore.start(workspace);
         };
-        workspace.syncLatency().verify(store, this != MEMORY && this != HTTP);
+        // With everysec, a Valkey that has just started answers WAITAOF without a sync.
+        workspace.syncLatency().verify(store, this != MEMORY && this != EVERYSEC && this != HTTP);
         return store;
     }
 
