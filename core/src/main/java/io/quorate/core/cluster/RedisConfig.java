@@ -106,6 +106,29 @@ public record RedisConfig(
                 || !durability.relaxed().isEmpty();
     }
 
+    /** Returns the numbers of the relaxed databases, in order. */
+    public List<Integer> relaxedNumbers() {
+        return Database.ALL.stream()
+                .filter(this::isRelaxed)
+                .map(numbering()::number)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the same with ranges, for example {@code 1,3-255}. */
+    public String relaxedRanges() {
+        List<Integer> numbers = relaxedNumbers();
+        StringBuilder text = new StringBuilder();
+        for (int number : numbers) {
+            if (!numbers.contains(number - 1)) {
+                text.append(text.isEmpty() ? "" : ",").append(number);
+            } else if (!numbers.contains(number + 1)) {
+                text.append('-').append(number);
+            }
+        }
+        return text.toString();
+    }
+
     /** Redis's {@code maxmemory} and its policy: the limit of each single-partition database that has none of its own. */
     public SizeLimit defaultLimit() {
         return entry(Database.SHARDED).orElse(NO_DEFAULT);

@@ -33,6 +33,11 @@ class RedisConfigTest {
 
         assertThat(RedisConfig.NONE.hasRelaxed()).isFalse();
         assertThat(own.hasRelaxed()).isTrue();
+        assertThat(relaxed.relaxedRanges()).isEqualTo("0-1,3-255");
+        assertThat(own.withDurability(Database.SHARDED, Optional.of(Durability.RELAXED))
+                        .withProfile(true)
+                        .relaxedRanges())
+                .isEqualTo("1,16");
         assertThat(Database.ALL).filteredOn(own::isRelaxed).containsExactly(cache);
         assertThat(Database.ALL).filteredOn(each -> !relaxed.isRelaxed(each)).containsExactly(queue);
         assertThat(own.withDurability(cache, Optional.empty()).withDurability(queue, Optional.empty()))

@@ -25,7 +25,9 @@ public final class RestoredSettings {
         RedisConfig fallback = latest.equals(RedisConfig.NONE) ? own : latest;
         if (point.redis().isPresent()) {
             RedisConfig then = point.redis().get();
-            return then.equals(RedisConfig.NONE) && latest.equals(then) ? own.withoutLimits() : then;
+            return then.equals(RedisConfig.NONE) && latest.equals(then)
+                    ? own.withoutLimits().with(then.durability())
+                    : then;
         }
         // The label has only the latest limits. An earlier state may exceed them, and eviction cannot be undone.
         return fallback.limits().isEmpty() || isLatest(archive, point) ? fallback : fallback.withoutLimits();

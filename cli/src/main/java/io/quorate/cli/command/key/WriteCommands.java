@@ -78,7 +78,7 @@ public final class WriteCommands {
     }
 
     /** {@code quorate put}. */
-    @CommandLine.Command(name = "put", description = "Writes a key; returns when the write quorum has it on disk.")
+    @CommandLine.Command(name = "put", description = "Writes a key; returns when the write quorum has it.")
     public static final class Put extends WriteCommand {
         @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value, as text.")
         private @Nullable String value;
@@ -172,9 +172,7 @@ public final class WriteCommands {
     }
 
     /** {@code quorate del}. */
-    @CommandLine.Command(
-            name = "del",
-            description = "Deletes a key; returns when the write quorum has the deletion on disk.")
+    @CommandLine.Command(name = "del", description = "Deletes a key; returns when the write quorum has the deletion.")
     public static final class Del extends WriteCommand {
         @Override
         void run(QuorateClient client) throws RequestFailedException {
