@@ -156,6 +156,15 @@ public final class ReplicaRoles implements Replica.Role {
     }
 
     @Override
+    public void written() {
+        if (leader != null) {
+            leader.quorum.relaxed.advance();
+        } else {
+            follower.acknowledgeWritten();
+        }
+    }
+
+    @Override
     public void durable() {
         if (leader != null) {
             leader.advance();

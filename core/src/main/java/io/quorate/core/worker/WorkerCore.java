@@ -225,6 +225,21 @@ public final class WorkerCore {
         gateway.linkDown(worker);
     }
 
+    /** Whether {@link #written} is needed for this sequence number. It never is without a relaxed database. */
+    public boolean awaitsWritten(long sequence) {
+        return resources.log().awaitsWritten(sequence);
+    }
+
+    /** Everything up to the sequence number survives the end of this process, but not a power failure. */
+    public void written(long sequence, Now now) {
+        context.at(now);
+        resources.log().written(sequence);
+    }
+
+    public boolean hasRelaxedDatabase() {
+        return context.redis().config().hasRelaxed();
+    }
+
     /** Everything up to the sequence number is on disk. */
     public void durable(long sequence, Now now) {
         context.at(now);

@@ -212,6 +212,7 @@ public final class Replicator implements LeaderComponent {
             return;
         }
         progress.probeFrom(hint + 1);
+        progress.written = Math.min(progress.written, hint);
         if (hint < progress.match) {
             progress.match = -1;
             progress.applied = Math.min(progress.applied, hint);

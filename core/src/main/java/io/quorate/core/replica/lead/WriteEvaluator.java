@@ -33,6 +33,7 @@ import io.quorate.core.replica.lead.pipeline.ReadOnlyDatabases;
 import io.quorate.core.replica.lead.pipeline.Transaction;
 import io.quorate.core.replica.lead.pipeline.WriteLimits;
 import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.quorum.RelaxedReplies;
 import io.quorate.core.replica.quorum.WriteResponder;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.response.OrphanedWrites;
@@ -128,6 +129,24 @@ final class WriteEvaluator {
         Next confirm(Outcome found) {
             outcome = found;
             return new Next.Confirm(openEntry.lastAssignedIndex());
+        }
+
+        /** The options {@code w} and {@code explain} are about disks. */
+        @Override
+        protected @Nullable Database onlyDatabase() {
+            if (!leader.worker().hasRelaxed(leader.replica().partition)
+                    || transaction != null
+                    || request.opensSession()
+                    || request.clears()
+                    || request.acks() != WriteRequest.AS_THE_CLUSTER
+                    || request.explain()) {
+                return null;
+            }
+            Database database = Database.of(request.key());
+            return request.commands().stream().allMatch(each -> RelaxedReplies.covers(database, each.key()))
+                            || !rules.enforces(Rule.RELAXED_STAYS_IN_DATABASE)
+                    ? database
+                    : null;
         }
 
         @Override

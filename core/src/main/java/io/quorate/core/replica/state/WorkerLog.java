@@ -7,15 +7,21 @@ import io.quorate.core.replica.table.EntrySizes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
-/** The core's view of the shared log: it numbers the records, and tracks which are durable. */
+/** The core's view of the shared log: it numbers the records, and tracks which are written and which are durable. */
 public final class WorkerLog {
     private record PendingRecord(long sequence, long bytes, Replica replica) {}
 
     private final WorkerContext context;
     private final Deque<PendingRecord> pendingRecords = new ArrayDeque<>();
+    /** The replicas with a relaxed database that have records beyond {@link #writtenSequence}. */
+    private final Set<Replica> unwritten = new LinkedHashSet<>();
+
     private long lastSequence;
+    private long writtenSequence;
     private long durableSequence;
     private long writtenBytes;
     private long backlogBytes;
@@ -34,6 +40,9 @@ public final class WorkerLog {
         long bytes = writtenBytes - writtenBefore;
         pendingRecords.addLast(new PendingRecord(sequence, bytes, replica));
         backlogBytes += bytes;
+        if (context.hasRelaxed(replica.partition)) {
+            unwritten.add(replica);
+        }
         return sequence;
     }
 
@@ -42,6 +51,24 @@ public final class WorkerLog {
         writtenBytes += EntrySizes.of(record);
         context.emit(new Effect.Persist(lastSequence, record));
         return lastSequence;
+    }
+
+    /** Whether a replica waits to learn that the records up to this one are written. */
+    public boolean awaitsWritten(long sequence) {
+        return sequence > writtenSequence && !unwritten.isEmpty();
+    }
+
+    public void written(long sequence) {
+        writtenSequence = Math.max(writtenSequence, sequence);
+        List<Replica> toNotify = List.copyOf(unwritten);
+        if (writtenSequence == lastSequence) {
+            unwritten.clear();
+        }
+        toNotify.forEach(Replica::written);
+    }
+
+    long writtenSequence() {
+        return writtenSequence;
     }
 
     /** Every replica records the new sequence number before any acts on it. */
