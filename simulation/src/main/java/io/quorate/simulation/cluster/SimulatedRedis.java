@@ -1,6 +1,7 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Arguments;
@@ -27,19 +28,14 @@ public final class SimulatedRedis implements RedisEnvironment {
 
     private static final Bytes EXISTS = Bytes.utf8("EXISTS");
 
-    private final Supplier<List<SizeLimit>> limits;
-    private final boolean forgetsReadOnly;
+    private final SimulatedCluster cluster;
+
     private final Supplier<SimulatedDisk> disk;
     private final BooleanSupplier isSlow;
     private final ScriptEngine scripts = new LuaEngine();
 
-    SimulatedRedis(
-            Supplier<List<SizeLimit>> limits,
-            boolean forgetsReadOnly,
-            Supplier<SimulatedDisk> disk,
-            BooleanSupplier isSlow) {
-        this.limits = limits;
-        this.forgetsReadOnly = forgetsReadOnly;
+    SimulatedRedis(SimulatedCluster cluster, Supplier<SimulatedDisk> disk, BooleanSupplier isSlow) {
+        this.cluster = cluster;
         this.disk = disk;
         this.isSlow = isSlow;
     }
@@ -70,12 +66,17 @@ public final class SimulatedRedis implements RedisEnvironment {
 
     @Override
     public List<SizeLimit> sizeLimits() {
-        return limits.get();
+        return cluster.redisConfig().limits();
+    }
+
+    @Override
+    public RedisConfig config() {
+        return cluster.controllers.committedState().redisConfig();
     }
 
     @Override
     public boolean mayStore(int partition, Space space, Bytes key) {
-        return !(forgetsReadOnly && space == Space.SYSTEM)
+        return !(cluster.hasBug(InjectedBug.FAILOVER_FORGETS_READ_ONLY) && space == Space.SYSTEM)
                 && disk.get().read(partition, space, key).isPresent();
     }
 

@@ -1,9 +1,9 @@
 package io.quorate.core.replica.context;
 
-import io.quorate.core.cluster.Durabilities;
 import io.quorate.api.Partitioning;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Durabilities;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
