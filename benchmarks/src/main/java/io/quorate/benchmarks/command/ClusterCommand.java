@@ -15,8 +15,6 @@ import picocli.CommandLine.Option;
 /** A subcommand that starts its own clusters in a temporary directory. */
 abstract class ClusterCommand extends ToolCommand {
     static final int VALUE_BYTES = 100;
-    private static final int LARGE_VALUE_BYTES = 4 << 10;
-    static final int MAX_FILL_MEBI = 100 << 10;
 
     @Option(
             names = "--data",
@@ -31,11 +29,6 @@ abstract class ClusterCommand extends ToolCommand {
 
     Workspace workspace(int keys, int valueBytes, SyncLatency latency) {
         return new Workspace(Unchecked.io(this::createDirectory), new Content(valueBytes), keys, latency);
-    }
-
-    /** Returns a workspace with this many MiB of large values. */
-    Workspace largeWorkspace(int mebibytes) {
-        return workspace(mebibytes * ((1 << 20) / LARGE_VALUE_BYTES), LARGE_VALUE_BYTES);
     }
 
     void progress(String line) {

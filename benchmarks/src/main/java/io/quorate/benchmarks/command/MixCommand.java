@@ -57,7 +57,7 @@ public final class MixCommand extends ComparisonCommand {
         requireBetween("--scale", scale, 1, MAX_SCALE);
         requireBetween("--nodes", nodes, event.minNodes(), MAX_NODES);
         if (!setups.stream().allMatch(Setup::servesAnyClient)) {
-            throw usageError("Only 'bench peers' can use waitaof, http and etcd.");
+            throw usageError("Only 'bench peers' can use waitaof, http, kvrocks and etcd.");
         }
         var plan = new MixBenchmark.Plan(
                 mix, scale, Duration.ofSeconds(warmUp), rounds, Duration.ofSeconds(seconds), event);

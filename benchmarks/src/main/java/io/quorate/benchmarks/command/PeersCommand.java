@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.command;
 
+import io.quorate.api.Limits;
+import io.quorate.benchmarks.cluster.DiskUsage;
 import io.quorate.benchmarks.report.PeersReport;
 import io.quorate.benchmarks.stores.Machine;
 import io.quorate.benchmarks.stores.PeersBenchmark;
@@ -7,6 +9,7 @@ import io.quorate.benchmarks.stores.PeersWorkload;
 import io.quorate.benchmarks.stores.Setup;
 import io.quorate.benchmarks.stores.SyncLatency;
 import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.benchmarks.wire.Content;
 import io.quorate.platform.failure.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +34,9 @@ public final class PeersCommand extends ComparisonCommand {
     @Option(names = "--keys", paramLabel = "N", description = "The number of keys.")
     private int keys = 100_000;
 
+    @Option(names = "--value-bytes", paramLabel = "N", description = "The size of a value or a document.")
+    private int valueBytes = VALUE_BYTES;
+
     @Option(
             names = "--only",
             paramLabel = "NAME,…",
@@ -51,7 +57,7 @@ public final class PeersCommand extends ComparisonCommand {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Default: 1 for set-1 and zadd-64x16, and otherwise 3.",
+            description = "Default: 1 for set-1, zadd-64x16 and JSON, and otherwise 3.",
             showDefaultValue = Visibility.NEVER)
     private @Nullable Integer nodes;
 
@@ -70,6 +76,7 @@ public final class PeersCommand extends ComparisonCommand {
     public Integer call() {
         SyncLatency latency = checkOptions();
         requireAtLeast("--keys", keys, 1);
+        requireBetween("--value-bytes", valueBytes, Content.STAMP_BYTES, Limits.MAX_VALUE_BYTES);
         requireBetween("--nodes", Objects.requireNonNullElse(nodes, 1), 1, MAX_NODES);
         PeersBenchmark.Plan plan = new PeersBenchmark.Plan(
                 baselines.stream()
@@ -85,13 +92,14 @@ public final class PeersCommand extends ComparisonCommand {
         EnumSet.copyOf(only).stream()
                 .collect(Collectors.groupingBy(workload -> Objects.requireNonNullElse(nodes, workload.nodes)))
                 .forEach((count, workloads) -> {
-                    try (Workspace workspace = workspace(keys, VALUE_BYTES, latency)) {
+                    try (Workspace workspace = workspace(keys, valueBytes, latency)) {
                         progress(Machine.text(workspace.directory()) + latency.text());
                         new PeersBenchmark(workspace, plan, count, this::progress, sample -> {
                                     output.print(sample.text(), sample);
                                     samples.add(sample);
                                 })
                                 .run(workloads);
+                        progress("%,d MiB on disk".formatted(DiskUsage.bytes(workspace.directory()) >> 20));
                     }
                 });
         output.event("report", "\n" + new PeersReport(samples).text());

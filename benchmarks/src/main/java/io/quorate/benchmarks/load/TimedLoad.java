@@ -14,13 +14,11 @@ final class TimedLoad implements Workload {
     private final Load load;
     private final RandomGenerator random;
     private final WriteTracker tracker;
-    private final Timing timing;
     private final MeasurementListener listener;
     private final long measuredFromNanos;
     private long endNanos;
     private final Histogram latencies = new Histogram(1, MAX_LATENCY_NANOS, SIGNIFICANT_DIGITS);
 
-    private RequestSchedule schedule;
     private boolean measuring;
     private boolean finished;
     private long operations;
@@ -33,8 +31,6 @@ final class TimedLoad implements Workload {
         this.load = load;
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         this.tracker = tracker;
-        this.timing = timing;
-        this.schedule = new RequestSchedule(timing.perSecond(), now);
         this.listener = listener;
         this.measuredFromNanos = now + timing.warmUp().toNanos();
         this.endNanos = measuredFromNanos + timing.measured().toNanos();
@@ -51,10 +47,10 @@ final class TimedLoad implements Workload {
     public boolean next(Request request) {
         long now = System.nanoTime();
         advanceTo(now);
-        if (finished || !schedule.isDue(now)) {
+        if (finished) {
             return false;
         }
-        request.startNanos = schedule.take(now);
+        request.startNanos = now;
         request.action = load.kind();
         request.key = random.nextInt(tracker.keys());
         if (request.action == Action.PUT) {
@@ -66,7 +62,6 @@ final class TimedLoad implements Workload {
     private void advanceTo(long now) {
         if (!measuring && now - measuredFromNanos >= 0) {
             measuring = true;
-            schedule = new RequestSchedule(timing.perSecond(), measuredFromNanos);
             listener.onStart();
         }
         if (!finished && (now - endNanos >= 0 || listener.shouldStop())) {
@@ -83,9 +78,8 @@ final class TimedLoad implements Workload {
         }
         long now = System.nanoTime();
         advanceTo(now);
-        // When a closed loop ends, the last WAITAOF of each connection waits up to a second for an idle replica's
-        // report.
-        if (measuring && (!finished || isPaced()) && request.startNanos - measuredFromNanos >= 0) {
+        // At the end, the last WAITAOF of each connection waits up to a second for an idle replica's report.
+        if (measuring && !finished && request.startNanos - measuredFromNanos >= 0) {
             latencies.recordValue(Math.clamp(now - request.startNanos, 1, MAX_LATENCY_NANOS));
         }
         if (measuring && !finished) {
@@ -104,10 +98,5 @@ final class TimedLoad implements Workload {
     public boolean isFinished() {
         advanceTo(System.nanoTime());
         return finished;
-    }
-
-    @Override
-    public boolean isPaced() {
-        return schedule.isOpenLoop();
     }
 }

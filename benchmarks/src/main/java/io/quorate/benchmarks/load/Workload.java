@@ -5,7 +5,7 @@ interface Workload {
     /**
      * Fills in the next request.
      *
-     * @return whether a request is due now
+     * @return false if there is none
      */
     boolean next(Request request);
 
@@ -17,9 +17,4 @@ interface Workload {
 
     /** Whether no more requests will be produced. */
     boolean isFinished();
-
-    /** Whether requests follow a fixed schedule (open loop). */
-    default boolean isPaced() {
-        return false;
-    }
 }

@@ -41,6 +41,7 @@ public final class PacedClients implements AutoCloseable {
     private final long startNanos = System.nanoTime() + LEAD.toNanos();
     private final ClientThreads threads = new ClientThreads(Thread.ofPlatform().daemon());
     private long dueNanos;
+    private volatile long endNanos = Long.MAX_VALUE;
 
     /** @param gapNanos chooses the time between two requests */
     public PacedClients(
@@ -61,6 +62,14 @@ public final class PacedClients implements AutoCloseable {
     /** Returns the errors since the previous call. */
     public List<String> takeErrors() {
         return Stream.generate(errors::poll).takeWhile(error -> error != null).toList();
+    }
+
+    /** Throws {@link IllegalStateException} if there were errors since the previous call. */
+    public void requireNoErrors() {
+        List<String> found = takeErrors();
+        if (!found.isEmpty()) {
+            throw new IllegalStateException("%,d errors, the first: %s".formatted(found.size(), found.getFirst()));
+        }
     }
 
     /** Takes the next request of the schedule, and returns how long after the start it is due. */
@@ -88,9 +97,8 @@ public final class PacedClients implements AutoCloseable {
         @Override
         public void run() {
             SplittableRandom random = new SplittableRandom(number);
-            while (!threads.isStopped()) {
+            for (long due; (due = takeDueNanos()) < endNanos; ) {
                 Consumer<Jedis> next = commands.apply(random);
-                long due = takeDueNanos();
                 awaitElapsed(due);
                 try {
                     send(next);
@@ -121,8 +129,10 @@ public final class PacedClients implements AutoCloseable {
         }
     }
 
+    /** Returns when all requests that are due have been answered. */
     @Override
     public void close() {
+        endNanos = System.nanoTime() - startNanos;
         threads.close();
     }
 }

@@ -8,7 +8,6 @@ import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
-import java.util.List;
 import java.util.SplittableRandom;
 import redis.clients.jedis.Jedis;
 
@@ -48,9 +47,6 @@ public final class BuildBenchmark {
         plan.report(
                 "%5.1f s   %s",
                 seconds, LoadResult.of(name, seconds, clients.takeNanos()).text());
-        List<String> errors = clients.takeErrors();
-        if (!errors.isEmpty()) {
-            throw new IllegalStateException("%,d errors, the first: %s".formatted(errors.size(), errors.getFirst()));
-        }
+        clients.requireNoErrors();
     }
 }

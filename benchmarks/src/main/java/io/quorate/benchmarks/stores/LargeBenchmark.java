@@ -3,7 +3,7 @@ package io.quorate.benchmarks.stores;
 import io.quorate.benchmarks.load.LargeData;
 import io.quorate.benchmarks.load.LargeOperation;
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.load.ShortCommands;
+import io.quorate.benchmarks.mix.ShortCommands;
 import io.quorate.benchmarks.report.LargeReport.Sample;
 import io.quorate.benchmarks.report.LargeReport.Subject;
 import io.quorate.benchmarks.wire.Wait;
@@ -69,7 +69,7 @@ public final class LargeBenchmark {
             }
         }
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS)) {
-            events.accept("%s, JVM options `%s`".formatted(cluster.version(), cluster.jvmOptions()));
+            events.accept(cluster.version());
             run(cluster);
         }
         return List.copyOf(failures);
@@ -107,7 +107,7 @@ public final class LargeBenchmark {
             this.store = store;
             this.number = number;
             this.size = size;
-            this.shortCommands = new ShortCommands(store.generator(), workspace.content(), number);
+            this.shortCommands = new ShortCommands(store, workspace.content(), number);
         }
 
         private Jedis connect() {
@@ -224,7 +224,7 @@ public final class LargeBenchmark {
 
         private Run run(LargeOperation operation, LargeOperation.Call call, Duration window) {
             if (operation == LargeOperation.DEL) {
-                // It may lock the partition, for longer than the load generator waits.
+                // It may lock the partition, for longer than a client waits.
                 return new Run(Timed.of(call), null);
             }
             ShortCommands.Observed<Timed> observed = shortCommands.during(() -> Timed.of(call), window);

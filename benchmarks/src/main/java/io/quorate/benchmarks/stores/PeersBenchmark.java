@@ -8,11 +8,10 @@ import io.quorate.benchmarks.load.LoadResult;
 import io.quorate.benchmarks.load.LockHandover;
 import io.quorate.benchmarks.load.Timing;
 import io.quorate.benchmarks.report.PeersReport;
-import io.quorate.benchmarks.wire.Content;
+import io.quorate.benchmarks.wire.CommandCodec;
 import io.quorate.benchmarks.wire.EtcdCodec;
 import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.RedisWrite;
-import io.quorate.benchmarks.wire.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,8 +29,7 @@ import java.util.stream.Stream;
  */
 public final class PeersBenchmark {
     private static final Duration SHORT_WARM_UP = Duration.ofMillis(500);
-    private static final int LARGE_VALUE_BYTES = 100_000;
-    private static final int LARGE_KEYS = 1_000;
+    private static final Duration MAX_COMPACTION_WAIT = Duration.ofMinutes(3);
     private static final int HOT_ACCOUNTS = 10;
 
     /**
@@ -99,18 +97,21 @@ public final class PeersBenchmark {
         for (Target target : targets) {
             if (workload == PeersWorkload.ZADD_64X16) {
                 generator(target, RedisWrite.ZADD, workspace.keys()).fill(workload.load());
+            } else if (workload.isJson()) {
+                json(target, "JSON.SET", "$", workspace.content().document()).fill(workload.load());
             } else if (workload != PeersWorkload.BULLMQ && filled.add(target.store())) {
                 target.store().generator().fill();
             }
+            target.store().awaitIdle(MAX_COMPACTION_WAIT);
             // The other stores have no JIT compiler.
             if (target.setup().isQuorate()) {
-                measure(workload, target, 0, new Timing(plan.warmUp(), SHORT_WARM_UP, 0));
+                measure(workload, target, 0, new Timing(plan.warmUp(), SHORT_WARM_UP));
             }
         }
         for (int round = 1; round <= plan.rounds(); round++) {
             for (Target target : round % 2 == 1 ? targets : targets.reversed()) {
                 PeersReport.Sample sample =
-                        measure(workload, target, round, new Timing(SHORT_WARM_UP, plan.measured(), 0));
+                        measure(workload, target, round, new Timing(SHORT_WARM_UP, plan.measured()));
                 if (sample.result().operations() == 0 || sample.result().missing() > 0) {
                     throw new IllegalStateException("The workload failed: " + sample.text());
                 }
@@ -135,7 +136,11 @@ public final class PeersBenchmark {
         return switch (workload) {
             case SET, SET_1, SET_512, SET_64X16 -> runAndVerify(target, strings, load, timing, usage);
             case GET, GET_64X16 -> strings.run(load, timing, usage);
-            case SET_100KB -> runAndVerify(target, withLargeValues(strings), load, timing, usage);
+            case JSON_SET ->
+                json(target, "JSON.SET", "$", workspace.content().document()).run(load, timing, usage);
+            case JSON_GET -> json(target, "JSON.GET", "$.owner.name").run(load, timing, usage);
+            case JSON_NUMINCRBY ->
+                json(target, "JSON.NUMINCRBY", "$.visits", "1").run(load, timing, usage);
             case ZADD_64X16 ->
                 generator(target, RedisWrite.ZADD, workspace.keys()).run(load, timing, usage);
             case MGET, MSET, LIMITER ->
@@ -152,9 +157,11 @@ public final class PeersBenchmark {
         };
     }
 
-    private LoadGenerator withLargeValues(LoadGenerator strings) {
-        Content large = new Content(LARGE_VALUE_BYTES, workspace.keys());
-        return strings.withOwnKeys(_ -> new RedisCodec(large, Wait.NOTHING), LARGE_KEYS);
+    /** The keys of the documents follow those of the strings. */
+    private LoadGenerator json(Target target, String... command) {
+        CodecFactory codec = _ -> CommandCodec.onKeys(
+                List.of(command), workspace.keys(), workspace.content().valueBytes());
+        return target.store().generator().withOwnKeys(codec, workspace.keys());
     }
 
     private static DeliveryLatency delivery(Target target, DeliveryLatency.Kind kind) {

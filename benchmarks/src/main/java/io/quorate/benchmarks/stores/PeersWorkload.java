@@ -4,6 +4,7 @@ import static io.quorate.benchmarks.stores.Setup.ALWAYS;
 import static io.quorate.benchmarks.stores.Setup.DURABLE;
 import static io.quorate.benchmarks.stores.Setup.ETCD;
 import static io.quorate.benchmarks.stores.Setup.HTTP;
+import static io.quorate.benchmarks.stores.Setup.KVROCKS;
 import static io.quorate.benchmarks.stores.Setup.MEMORY;
 import static io.quorate.benchmarks.stores.Setup.RELAXED;
 import static io.quorate.benchmarks.stores.Setup.WAITAOF;
@@ -17,6 +18,9 @@ import java.util.Locale;
 public enum PeersWorkload {
     SET_1(1, RELAXED, DURABLE, MEMORY, ALWAYS),
     ZADD_64X16(1, DURABLE, MEMORY, ALWAYS),
+    JSON_SET(1, DURABLE, KVROCKS),
+    JSON_GET(1, DURABLE, KVROCKS),
+    JSON_NUMINCRBY(1, DURABLE, KVROCKS),
     SET(3, DURABLE, HTTP, MEMORY, WAITAOF, ETCD),
     GET(3, DURABLE, HTTP, MEMORY, WAITAOF, ETCD),
     SET_512(3, DURABLE, WAITAOF),
@@ -30,7 +34,6 @@ public enum PeersWorkload {
     LOCK(3, DURABLE),
     PUBLISH(3, DURABLE),
     BLPOP(3, DURABLE),
-    SET_100KB(3, DURABLE, ALWAYS),
     /** Runs last, because its keys expire in the background. */
     LIMITER(3, DURABLE, WAITAOF);
 
@@ -50,11 +53,17 @@ public enum PeersWorkload {
 
     /** Returns those of the chosen stores on which it can run, or its default stores if none was chosen. */
     List<Setup> setups(List<Setup> chosen) {
+        boolean runsInValkey = this != LOCK && !isJson();
         return chosen.isEmpty()
                 ? setups
                 : chosen.stream()
-                        .filter(setup -> setups.contains(setup) || (setup.servesAnyClient() && this != LOCK))
+                        .filter(setup ->
+                                setups.contains(setup) || setup == RELAXED || (setup.servesAnyClient() && runsInValkey))
                         .toList();
+    }
+
+    boolean isJson() {
+        return setups.contains(KVROCKS);
     }
 
     public List<Goal> goals() {
@@ -76,7 +85,6 @@ public enum PeersWorkload {
             case SET_512 -> new Load(Action.PUT, 512, 1);
             case SET_64X16, ZADD_64X16 -> Load.PIPELINED_WRITES;
             case GET_64X16 -> new Load(Action.GET, 64, 16);
-            case SET_100KB -> new Load(Action.PUT, 16, 1);
             default -> Load.WRITES;
         };
     }

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -104,16 +103,6 @@ public final class QuorateStore implements Store {
     /** Returns the number of workers, which are numbered from 1. */
     public int workers() {
         return workers;
-    }
-
-    /** Returns the tuning options of the JVM, without the path of the AOT cache. */
-    String jvmOptions() {
-        return processes().getFirst().info().arguments().stream()
-                .flatMap(Stream::of)
-                .filter(argument -> argument.startsWith("-X")
-                        && !argument.startsWith("-Xlog")
-                        && !argument.startsWith("-XX:AOTCache="))
-                .collect(Collectors.joining(" "));
     }
 
     private List<String> command() {

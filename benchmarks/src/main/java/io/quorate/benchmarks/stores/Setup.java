@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.stores;
 
 import io.quorate.benchmarks.wire.Wait;
+import java.util.List;
 import java.util.Locale;
 
 /** A store with its settings, as {@code --with} names it. */
@@ -12,6 +13,7 @@ public enum Setup {
     ALWAYS("Valkey, always"),
     WAITAOF("Valkey, WAITAOF"),
     HTTP("Quorate, HTTP"),
+    KVROCKS("Kvrocks"),
     ETCD("etcd");
 
     /** The name in reports. */
@@ -25,9 +27,9 @@ public enum Setup {
         return this == DURABLE || this == RELAXED || this == HTTP;
     }
 
-    /** Whether any Redis client can use it as it is. */
+    /** Whether it runs any load of a Redis client as it is. */
     public boolean servesAnyClient() {
-        return this != WAITAOF && this != HTTP && this != ETCD;
+        return compareTo(WAITAOF) < 0;
     }
 
     /** What a client must send after each write. */
@@ -46,10 +48,13 @@ public enum Setup {
             case EVERYSEC -> RedisStore.start(workspace, replicas, Wait.NOTHING, "appendfsync everysec");
             case ALWAYS -> RedisStore.start(workspace, replicas, Wait.NOTHING);
             case WAITAOF -> RedisStore.start(workspace, RedisStore.REPLICAS, Wait.DISKS);
+            case KVROCKS -> KvrocksStore.start(workspace, true);
             case ETCD -> EtcdStore.start(workspace);
         };
         // With everysec, a Valkey that has just started answers WAITAOF without a sync.
-        workspace.syncLatency().verify(store, this != MEMORY && this != EVERYSEC && this != HTTP);
+        workspace
+                .syncLatency()
+                .verify(store, List.of(DURABLE, RELAXED, ALWAYS, WAITAOF).contains(this));
         return store;
     }
 

@@ -92,7 +92,7 @@ public final class RedisCodec implements Codec {
     @Override
     public void get(ByteBuffer out, int key) {
         out.put(GET);
-        Content.key(out, content.firstKey() + key);
+        Content.key(out, key);
         out.put(LINE_END);
     }
 
@@ -100,13 +100,6 @@ public final class RedisCodec implements Codec {
     public void put(ByteBuffer out, int key, long stamp) {
         switch (write) {
             case SET -> set(out, key, stamp);
-            case SET_OR_GET -> {
-                if (stamp % 2 == 0) {
-                    set(out, key, stamp);
-                } else {
-                    get(out, key);
-                }
-            }
             case LIMITER -> {
                 Content.key(out.put(LIMITER_START), key);
                 out.put(LIMITER_END);
@@ -137,7 +130,7 @@ public final class RedisCodec implements Codec {
     }
 
     private void set(ByteBuffer out, int key, long stamp) {
-        Content.key(out.put(SET), content.firstKey() + key);
+        Content.key(out.put(SET), key);
         content.value(out.put(valueLength), stamp);
         out.put(LINE_END);
     }
@@ -164,7 +157,7 @@ public final class RedisCodec implements Codec {
                     throw new IllegalStateException("Cannot set up a connection: " + text(in, begin, end));
                 }
                 prefaceReplies--;
-            } else if (kind == '$' && (write == RedisWrite.SET || write == RedisWrite.SET_OR_GET)) {
+            } else if (kind == '$' && write == RedisWrite.SET) {
                 responses.done(completed++, Content.stampAt(in, lineEnd, number(in, begin + 1)));
             } else {
                 line(in, begin, lineEnd, responses);

@@ -6,8 +6,6 @@ import io.quorate.core.Checksums;
 /** The command that a {@link RedisCodec} sends for a write. */
 public enum RedisWrite {
     SET("+"),
-    /** {@code SET}, with a {@code GET} in the place of every second write. */
-    SET_OR_GET("+"),
     /** {@code EVALSHA} of {@link #LIMITER_SCRIPT}. */
     LIMITER("*::"),
     /** A transaction that moves one unit between two keys of different partitions. */
