@@ -22,10 +22,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Recovers the log in a directory: replays it, discards a torn last block, and starts a new segment.
+ * Recovers the log in a directory: replays it, discards a torn tail, and starts a new segment.
  *
  * <p>The last valid block is copied to the start of the new segment. This makes it durable even if it was read from the
- * page cache, permanently supersedes the torn bytes before recovery is reported, and ensures that nothing is appended
+ * page cache, permanently supersedes the torn tail and any valid blocks in it before recovery is reported, and ensures that nothing is appended
  * to a segment from before the restart. Segments that hold only that block are recycled afterwards.
  *
  * <p>The {@link UnsyncedRecords} that continue the log are then appended to it, and replayed like the others.
@@ -111,9 +111,7 @@ public final class LogOpener {
 
     private SharedLog.Start resume(ScanResult.Intact intact) throws IOException {
         BlockBuffer copy = copyOf(intact.last());
-        if (intact.last().offset() == 0) {
-            rewrite(intact.last(), copy);
-        }
+        sync(intact.last(), copy);
         SegmentAllocator allocator = allocator();
         for (long segmentId : intact.unused()) {
             allocator.recycle(segmentId);
@@ -149,13 +147,15 @@ public final class LogOpener {
     }
 
     /**
-     * A segment's only block may have been read from the page cache. If it were lost after the next segment has
-     * started, its segment would look corrupt until it is recycled.
+     * The blocks that were in flight may have been read from a cache. If one were lost after the next segment has started,
+     * its segment would look corrupt. A segment's only block is also written again, because its sync may have failed.
      */
-    private void rewrite(BlockLocation only, BlockBuffer copy) throws IOException {
-        BlockHeader header = only.header();
-        try (SegmentFile file = files.open(SegmentNames.SEGMENT.of(only.segmentId()))) {
-            file.write(copy.seal(only.segmentId(), header.logId(), header.number(), header.durableNumber()), 0);
+    private void sync(BlockLocation last, BlockBuffer copy) throws IOException {
+        BlockHeader header = last.header();
+        try (SegmentFile file = files.open(SegmentNames.SEGMENT.of(last.segmentId()))) {
+            if (last.offset() == 0) {
+                file.write(copy.seal(last.segmentId(), header.logId(), header.number(), header.durableNumber()), 0);
+            }
             file.sync();
         }
     }
@@ -174,7 +174,7 @@ public final class LogOpener {
             throws IOException {
         allocator.prepare();
         OpenSegment segment = Objects.requireNonNull(allocator.take());
-        segment.write(first.seal(segment.segmentId, logId, number, number - 1));
+        segment.write(first.seal(segment.segmentId, logId, number, number - 1), segment.reserve(first.blockBytes()));
         SegmentInfo info =
                 new SegmentInfo(segment.segmentId, first.firstSequence(), first.lastSequence(), segment.sizeBytes);
         return new SharedLog.Start(logId, number, segment, info, older, allocator);

@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers records into blocks for group commit: the appender fills one buffer while the writer writes another.
+ * Buffers records into blocks for group commit: the appender fills one buffer while the writers write others.
  *
  * <p>Thread-safe. The lock is held for at most one record copy.
  */
 final class PendingRecords {
-    private static final int SPARE_BUFFERS = 2;
+    private static final int SPARE_BUFFERS = SyncDepth.MAX_DEPTH;
 
     private final LogSettings settings;
     private final Runnable wakeWriter;
@@ -50,7 +50,7 @@ final class PendingRecords {
         return nextSequence++;
     }
 
-    /** Wakes the writer if it is idle and records are pending. */
+    /** Wakes a writer if one has room for a block and records are pending. */
     void wakeWriterIfIdle() {
         synchronized (this) {
             if (!writerIdle || (filling.isEmpty() && full.isEmpty())) {
@@ -61,14 +61,18 @@ final class PendingRecords {
         wakeWriter.run();
     }
 
-    /** Returns the next block to write, or returns null and marks the writer as idle. */
-    synchronized @Nullable BlockBuffer poll() {
+    /**
+     * Returns the next block to write, or null.
+     *
+     * @param hasRoomForMore whether another writer can take the block after it
+     */
+    synchronized @Nullable BlockBuffer poll(boolean hasRoomForMore) {
         BlockBuffer next = full.poll();
         if (next == null && !filling.isEmpty()) {
             next = filling;
             filling = emptyBuffer(settings.blockBytes());
         }
-        writerIdle = next == null;
+        writerIdle = next == null || hasRoomForMore;
         return next;
     }
 

@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A worker's write-ahead log, shared by all its partitions so that one sync serves them all. Records are opaque.
  *
- * <p>Three threads use it:
+ * <p>These threads use it:
  * <ul>
  * <li>The event loop calls {@link #append}, which copies the record into {@link PendingRecords}, and {@link #write} at
  *     the end of each iteration. It never waits for the disk.
- * <li>The writer ({@link LogWriter}) writes and syncs one block at a time, then notifies the {@link LogListener}.
- *     Records that arrive meanwhile form the next block, so group commit needs no timer.
+ * <li>A writer ({@link LogWriter}) writes and syncs a block, then notifies the {@link LogListener}. On a slow disk,
+ *     several do so at once. Records that find no writer form the next block, so group commit needs no timer.
  * <li>The maintenance thread ({@link SegmentMaintenance}) recycles released segments and preallocates the next one, so
  *     that a block write never has to extend a file.
  * </ul>
  *
- * <p>Invariants: sequence numbers have no gaps, even across restarts. A block is written only after the previous one is
- * durable, so a crash can tear only the last block and any other invalid block is corruption ({@link SegmentChain}). A
+ * <p>Invariants: sequence numbers have no gaps, even across restarts. Each block names the last one that was durable
+ * when its write began, which distinguishes the blocks that a crash has torn from corruption ({@link SegmentChain}). A
  * failed block write or sync is never retried; it fails the log permanently.
  *
  * <p>{@link LogOpener} recovers a log. Only {@link #append}, {@link #retainUnsynced} and {@link #writtenSequence} are
@@ -34,6 +34,7 @@ public final class SharedLog implements AutoCloseable {
 
     private static final int MAX_SPARES = 1_024;
 
+    final LogWriter writer;
     final Wakeup writerWakeup = new Wakeup();
     final Wakeup maintenanceWakeup = new Wakeup();
 
@@ -43,7 +44,6 @@ public final class SharedLog implements AutoCloseable {
     private final SegmentCatalog catalog;
     private final PendingRecords pending;
     private final UnsyncedRecords unsynced;
-    private final LogWriter writer;
     private final SegmentMaintenance maintenance;
     private final SegmentAllocator allocator;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
@@ -56,7 +56,7 @@ public final class SharedLog implements AutoCloseable {
         allocator = start.allocator();
         catalog = new SegmentCatalog(start.older(), start.info());
         pending = new PendingRecords(settings, start.info().lastSequence() + 1, writerWakeup::signal);
-        writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal);
+        writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal, listener);
         unsynced = new UnsyncedRecords(start.logId(), start.info().lastSequence());
         maintenance = new SegmentMaintenance(catalog, allocator, unsynced, writerWakeup::signal);
     }
@@ -80,11 +80,7 @@ public final class SharedLog implements AutoCloseable {
 
     /** One writer step: writes the next block, if any, and notifies the listener. */
     LogWriter.Step writeOnce() throws IOException {
-        LogWriter.Step step = writer.step();
-        if (step == LogWriter.Step.WROTE) {
-            listener.durable(writer.durableSequence());
-        }
-        return step;
+        return writer.step();
     }
 
     SegmentMaintenance.Result maintainOnce() {
@@ -131,7 +127,7 @@ public final class SharedLog implements AutoCloseable {
         return unsynced.writtenSequence(durableSequence());
     }
 
-    /** Wakes the writer. Calling this once after several appends lets them share a block. */
+    /** Wakes a writer. Calling this once after several appends lets them share a block. */
     public void write() {
         pending.wakeWriterIfIdle();
     }
@@ -175,10 +171,9 @@ public final class SharedLog implements AutoCloseable {
         }
     }
 
-    /** Returns the age of the sync in progress, or 0. */
+    /** Returns the age of the oldest sync in progress, or 0. */
     public long runningSyncNanos() {
-        long startNanos = writer.syncStartNanos;
-        return startNanos == 0 ? 0 : System.nanoTime() - startNanos;
+        return writer.runningSyncNanos();
     }
 
     public LogStats stats() {

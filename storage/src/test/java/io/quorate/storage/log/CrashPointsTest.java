@@ -57,7 +57,7 @@ class CrashPointsTest {
         return false;
     }
 
-    /** Fills, releases and recycles segments, restarts, closes the log cleanly, and recovers unsynced records. */
+    /** Fills, releases and recycles segments, overlaps blocks, restarts, closes the log cleanly, and recovers unsynced records. */
     private static void work(LogModel model) throws IOException {
         model.open();
         for (int i = 1; i <= 12; i++) {
@@ -70,7 +70,9 @@ class CrashPointsTest {
         model.harness().log().retainUnsynced(true);
         for (int i = 1; i <= 6; i++) {
             model.append(LogHarness.record(100 + i, 10));
+            model.begin();
             model.append(LogHarness.record(200 + i, 7_000));
+            model.begin();
             model.flush();
             model.harness().maintain();
         }

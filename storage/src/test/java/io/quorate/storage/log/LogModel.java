@@ -6,6 +6,8 @@ import io.quorate.api.Bytes;
 import io.quorate.storage.log.disk.FaultyLogFiles;
 import io.quorate.storage.log.disk.Tear;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -14,6 +16,7 @@ final class LogModel {
     private final FaultyLogFiles files = new FaultyLogFiles();
     private final LogHarness harness = new LogHarness(files);
     private final TreeMap<Long, Bytes> appended = new TreeMap<>();
+    private final List<LogWriter.Write> inFlight = new ArrayList<>();
     private long acknowledged;
     private long written;
     private long released;
@@ -33,6 +36,7 @@ final class LogModel {
 
     /** Opens the log, which must be intact, and compares the recovered records with the acknowledged ones. */
     void open() throws IOException {
+        inFlight.clear();
         RecoveredLog recovered = harness.open();
         assertThat(recovered).isInstanceOf(RecoveredLog.Clean.class);
         RecoveredLog.Clean clean = (RecoveredLog.Clean) recovered;
@@ -68,8 +72,26 @@ final class LogModel {
         written = 0;
     }
 
-    /** Writes until nothing is pending or the disk is full. */
+    /** Gives the pending records a block, if there is room, and does not write it yet. */
+    void begin() throws IOException {
+        LogWriter.Write write = harness.log().writer.begin(SyncDepth.MAX_DEPTH);
+        if (write != null) {
+            inFlight.add(write);
+        }
+    }
+
+    /** Writes one of the blocks in flight, if there is any. */
+    void finishAny(RandomGenerator random) throws IOException {
+        if (!inFlight.isEmpty()) {
+            harness.log().writer.finish(inFlight.remove(random.nextInt(inFlight.size())));
+        }
+    }
+
+    /** Writes until nothing is pending or the disk is full. The blocks in flight end in reverse order. */
     void flush() throws IOException {
+        while (!inFlight.isEmpty()) {
+            harness.log().writer.finish(inFlight.removeLast());
+        }
         LogWriter.Step step = harness.log().writeOnce();
         while (step == LogWriter.Step.WROTE
                 || (step == LogWriter.Step.STARVED

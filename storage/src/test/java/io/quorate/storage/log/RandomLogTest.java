@@ -46,7 +46,7 @@ class RandomLogTest {
     }
 
     private static void act(LogModel model, SplittableRandom random) throws IOException {
-        switch (random.nextInt(10)) {
+        switch (random.nextInt(15)) {
             case 0, 1, 2 -> model.append(LogHarness.record(random.nextInt(), recordBytes(random)));
             case 3 -> model.harness().log().writeOnce();
             case 4 -> model.flush();
@@ -57,6 +57,11 @@ class RandomLogTest {
                 model.harness().maintain();
             }
             case 8 -> model.files().writeBack(tear(random));
+            case 9, 10, 11 -> {
+                model.append(LogHarness.record(random.nextInt(), recordBytes(random)));
+                model.begin();
+            }
+            case 12, 13 -> model.finishAny(random);
             default -> rarely(model, random);
         }
     }

@@ -105,8 +105,8 @@ public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption>
         return FileChannel.open(directory.resolve(name), all);
     }
 
-    /** {@code writesAreDurable} is true if the channel was opened with {@code O_DSYNC}. */
-    private record DiskSegmentFile(FileChannel channel, boolean writesAreDurable) implements SegmentFile {
+    /** {@code syncsEachWrite} is true if the channel was opened with {@code O_DSYNC}. */
+    private record DiskSegmentFile(FileChannel channel, boolean syncsEachWrite) implements SegmentFile {
         @Override
         public long sizeBytes() throws IOException {
             return channel.size();
@@ -134,9 +134,7 @@ public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption>
 
         @Override
         public void sync() throws IOException {
-            if (!writesAreDurable) {
-                channel.force(false);
-            }
+            channel.force(false);
         }
 
         @Override
