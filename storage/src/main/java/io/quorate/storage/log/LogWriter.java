@@ -59,6 +59,7 @@ final class LogWriter {
     private long durableNumber;
     private volatile long durableSequence;
     private @Nullable BlockBuffer next;
+    private long lastEndNanos = System.nanoTime();
 
     // Statistics, which any thread may read.
     private final AtomicLong recordsWritten = new AtomicLong();
@@ -132,16 +133,17 @@ final class LogWriter {
     void finish(Write write) throws IOException {
         ByteBuffer bytes = write.block.seal(write.segment.segmentId, logId, write.number, write.durableNumber);
         write.segment.write(bytes, write.offset);
-        synced(write, System.nanoTime() - write.startNanos);
+        synced(write, System.nanoTime());
     }
 
-    private synchronized void synced(Write write, long nanos) {
-        write.syncNanos = nanos;
-        if (write.number > write.durableNumber + 1) {
-            depth.syncedBehindOthers(nanos);
+    private synchronized void synced(Write write, long endNanos) {
+        write.syncNanos = endNanos - write.startNanos;
+        if (lastEndNanos - write.startNanos > 0) {
+            depth.syncedBehindOthers(write.syncNanos, lastEndNanos - write.startNanos);
         } else if (inFlight.size() == 1) {
-            depth.syncedAlone(nanos);
+            depth.syncedAlone(write.syncNanos);
         }
+        lastEndNanos = endNanos;
         if (write.number == durableNumber + 1) {
             while (!inFlight.isEmpty() && inFlight.element().syncNanos >= 0) {
                 countDurable(inFlight.remove());

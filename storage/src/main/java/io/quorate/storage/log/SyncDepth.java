@@ -15,8 +15,11 @@ final class SyncDepth {
     /** Network volumes commonly serve 3,000 operations a second. */
     static final int MAX_SYNCS_PER_SECOND = 2_800;
 
-    /** So many blocks that started beside others decide each change of the limit. */
+    /** So many blocks that would have waited in a queue decide each change of the limit. */
     private static final int SAMPLES = 16;
+
+    /** A queue delays all of them. A busy CPU, which is no reason to lower the limit, delays only some. */
+    private static final int MAX_SLOW_SAMPLES = 13;
 
     /** A disk that queues even a second block gets so many one at a time, and four times as many after each further attempt. */
     private static final int MIN_PAUSE_BLOCKS = 64;
@@ -48,15 +51,18 @@ final class SyncDepth {
         }
     }
 
-    /** Records a sync that started while an earlier one was in flight. */
-    void syncedBehindOthers(long nanos) {
+    /** Records a sync during which another one ended, the last after {@code sharedNanos}. */
+    void syncedBehindOthers(long nanos, long sharedNanos) {
         long toleranceNanos = medianNanos / TOLERANCE_DIVISOR;
         if (nanos < medianNanos - toleranceNanos) {
             moveMedian(nanos); // under load, no block is alone
         }
+        if (sharedNanos < 2 * toleranceNanos) {
+            return;
+        }
         slowSamples += nanos > medianNanos + toleranceNanos ? 1 : 0;
         if (++samples == SAMPLES) {
-            limit = 2 * slowSamples > SAMPLES ? Math.max(1, depth() / 2) : Math.min(MAX_DEPTH, limit + 1);
+            limit = slowSamples > MAX_SLOW_SAMPLES ? Math.max(1, depth() / 2) : Math.min(MAX_DEPTH, limit + 1);
             samples = 0;
             slowSamples = 0;
             if (limit == 1) {

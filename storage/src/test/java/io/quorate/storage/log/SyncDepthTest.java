@@ -17,7 +17,7 @@ class SyncDepthTest {
     private final SplittableRandom random = new SplittableRandom(1);
     private final SyncDepth depth = new SyncDepth();
 
-    private record Sync(long startNanos, long endNanos, boolean isBehind) {}
+    private record Sync(long startNanos, long endNanos, long sharedNanos) {}
 
     /** @param overlapped the share of the syncs that started beside others */
     private record Result(double syncsPerSecond, double meanSyncMillis, double overlapped) {}
@@ -78,8 +78,8 @@ class SyncDepthTest {
             while (!inFlight.isEmpty() && inFlight.element().endNanos() <= now) {
                 Sync done = inFlight.remove();
                 long nanos = done.endNanos() - done.startNanos();
-                if (done.isBehind()) {
-                    depth.syncedBehindOthers(nanos);
+                if (done.sharedNanos() > 0) {
+                    depth.syncedBehindOthers(nanos, done.sharedNanos());
                     overlapped++;
                 } else if (inFlight.isEmpty()) {
                     depth.syncedAlone(nanos);
@@ -88,8 +88,9 @@ class SyncDepthTest {
                 syncs++;
             }
             if (inFlight.size() < depth.depth()) {
+                long sharedNanos = lastEndNanos - now;
                 lastEndNanos = Math.max(now + syncNanos.getAsLong(), lastEndNanos + gapNanos);
-                inFlight.add(new Sync(now, lastEndNanos, !inFlight.isEmpty()));
+                inFlight.add(new Sync(now, lastEndNanos, sharedNanos));
             }
         }
         return new Result(syncs / 30.0, (double) totalNanos / syncs / MILLI, (double) overlapped / syncs);
