@@ -39,8 +39,8 @@ final class Pipeline {
 
     /** What the pipelines of a worker share. */
     record Shared(PartitionQueues.Shared queues, CommandMeter meter, Spares<PendingCommand> commands) {
-        Shared(RedisBatchMerger.Scheduler scheduler, long commitDelayMillis, CommandMeter meter) {
-            this(new PartitionQueues.Shared(scheduler, commitDelayMillis), meter, new Spares<>(PendingCommand::new));
+        Shared(RedisBatchMerger.Scheduler scheduler, CommandMeter meter) {
+            this(new PartitionQueues.Shared(scheduler), meter, new Spares<>(PendingCommand::new));
         }
     }
 

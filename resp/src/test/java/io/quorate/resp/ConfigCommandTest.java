@@ -33,7 +33,6 @@ class ConfigCommandTest {
                 plain.port(),
                 plain.requestTimeoutMillis(),
                 plain.commandTimeoutMillis(),
-                plain.commitDelayMillis(),
                 plain.maxValueBytes(),
                 plain.strictMultikey(),
                 () -> config,

@@ -102,7 +102,6 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 port,
                 2_000,
                 30_000,
-                0,
                 1 << 20,
                 strictMultikey,
                 () -> RedisConfig.NONE.with(Optional.empty(), Optional.empty(), Optional.of(allowFlush)),
@@ -145,7 +144,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
         pipeline = new Pipeline(
                 RedisLimits.DEFAULT,
                 client,
-                new Pipeline.Shared((_, step) -> step.run(), 0, (family, outcome, nanos) -> {
+                new Pipeline.Shared((_, step) -> step.run(), (family, outcome, nanos) -> {
                     metered.add(family + " " + outcome);
                     lastMeteredNanos = nanos;
                 }),

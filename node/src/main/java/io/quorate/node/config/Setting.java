@@ -182,12 +182,6 @@ public enum Setting {
             "Seconds for which a worker retries a Redis command, for example during a failover.",
             WORKER,
             CLUSTER),
-    REDIS_COMMIT_DELAY(
-            time(0, 3),
-            "1ms",
-            "How long a write of a lightly used Redis connection may wait to share a sync with others; 0 for never.",
-            WORKER,
-            CLUSTER),
     REDIS_KEEPALIVE(
             range(1, 7_200),
             "60",
