@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * it receives them with the heartbeat by which it returns. Confined to the controller's event loop.
  */
 record DurabilityRollout(Vertx vertx, ControllerService service, NodeHttpClient upstream) {
-    /** With one further request, it is less than the time for which a standby waits for the active controller. */
+    /** With one further request, it is well below the time for which the command line waits. */
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
 
     private static final long REQUEST_TIMEOUT_MILLIS = 1_000;

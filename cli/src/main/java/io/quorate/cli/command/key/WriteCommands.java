@@ -62,8 +62,9 @@ public final class WriteCommands {
 
     private static String written(Applied applied) {
         Copies copies = applied.copies().orElse(NOT_REPORTED);
-        return "revision " + applied.revision() + ", on " + copies.acks() + " of " + copies.replicas()
-                + " replicas (quorum " + copies.quorum() + ")";
+        return "revision " + applied.revision()
+                + (copies.acks() < copies.quorum() ? ", relaxed, so far synced on " : ", on ") + copies.acks() + " of "
+                + copies.replicas() + " replicas (quorum " + copies.quorum() + ")";
     }
 
     private static Map<String, Object> json(String key, Applied applied) {
