@@ -380,10 +380,15 @@ public final class WorkerCore {
     /** A snapshot became the stored state. */
     public void snapshotInstalled(int partition, long transfer, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> {
-            replica.receiver.installed(transfer);
-            replica.verification.poll();
-        });
+        replicas.find(partition).ifPresent(replica -> replica.installed(transfer));
+    }
+
+    /** See {@link ReplicaRoles#installLoaded}. */
+    public boolean installLoaded(int partition, long keys, Now now) {
+        context.at(now);
+        return replicas.find(partition)
+                .map(replica -> replica.installLoaded(keys))
+                .orElse(false);
     }
 
     /** A digest of the stored state was computed. */

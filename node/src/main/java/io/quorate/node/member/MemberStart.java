@@ -160,12 +160,13 @@ public final class MemberStart {
                             "Redis's files cannot be loaded while REDIS_PORT is off. Set it for this start."));
             load.run(
                     connection::run,
+                    worker.bulkTarget(loops.first().config()),
                     new SizeCheck(this::limits, worker::countDatabases),
                     node.config().member().acceptsLoss());
             return true;
         } catch (StartupException failure) {
             reason = String.valueOf(failure.getMessage());
-        } catch (RuntimeException | OutOfMemoryError failure) {
+        } catch (IOException | RuntimeException | OutOfMemoryError failure) {
             LoggerFactory.getLogger(MemberStart.class).error("The load has failed", failure);
             reason = "Cannot load Redis's files: " + failure + ". They are unchanged, and the next start begins again.";
         }

@@ -142,6 +142,10 @@ public final class RdbInput {
             return Bytes.EMPTY;
         }
         require(length <= Limits.MAX_STRING_BYTES, "a string is too long");
+        if (length > 0 && !isAtEnd() && length <= chunk.length() - at) {
+            at += (int) length;
+            return chunk.slice(at - (int) length, at);
+        }
         // A corrupt length must not take memory, and an array that doubles would take three times as much.
         long first = Math.min(length, PROVEN_BYTES);
         Bytes start = fill(new BytePacker((int) Math.min(first, chunk.length() - at)), first);

@@ -139,7 +139,7 @@ public final class RdbReader implements KeySource {
     }
 
     /** Returns the next item. The result is empty only if the checksum was right, and no further data followed it. */
-    Optional<Item> next() throws IOException {
+    public Optional<Item> next() throws IOException {
         try {
             Optional<Item> next = Optional.ofNullable(auxiliary.poll());
             while (next.isEmpty() && !hasEnded) {

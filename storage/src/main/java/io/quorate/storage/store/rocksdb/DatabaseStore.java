@@ -11,7 +11,6 @@ import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.RecordChunk;
 import io.quorate.core.port.ReplicaMeta;
-import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoreView;
 import io.quorate.core.port.StoredChange;
@@ -356,7 +355,7 @@ final class DatabaseStore implements AutoCloseable {
                 counts.after(partition, KeyRanges.NONE, Stream.empty()));
     }
 
-    SnapshotSink stageSnapshot(int partition) {
+    RocksSnapshotSink stageSnapshot(int partition) {
         try (var _ = database.enter()) {
             stagedSinceSync.set(true);
             database.deferCompaction(SNAPSHOT_FILES);

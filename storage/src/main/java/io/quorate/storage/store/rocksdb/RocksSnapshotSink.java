@@ -1,13 +1,19 @@
 package io.quorate.storage.store.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.storage.store.GenerationRule;
+import io.quorate.storage.store.KeyCountsV1;
 import io.quorate.storage.store.ReplicaState;
 import io.quorate.storage.store.SnapshotChunkReader;
 import io.quorate.storage.store.SpaceKey;
+import io.quorate.storage.store.rocksdb.layout.MetaKeys;
+import io.quorate.storage.store.rocksdb.layout.RocksFamily;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives a snapshot under a fresh key generation, which is marked as unreferenced until the install.
@@ -16,10 +22,15 @@ import io.quorate.storage.store.SpaceKey;
  * owns them. Marked keys left by a crash are removed at startup.
  */
 final class RocksSnapshotSink implements SnapshotSink {
-    private final RocksDatabase database;
+    final RocksDatabase database;
+    final int keyGeneration;
+
+    /** The counts, if they are known. Otherwise the installed replica is counted in the background. */
+    @Nullable
+    List<KeyCounts> compactCounts;
+
     private final RocksReplicas replicas;
     private final int partition;
-    private final int keyGeneration;
     private final SnapshotChunkReader chunks = new SnapshotChunkReader();
     private boolean finished;
 
@@ -57,7 +68,12 @@ final class RocksSnapshotSink implements SnapshotSink {
                 ReplicaState current = replicas.state(partition);
                 GenerationRule.checkInstall(current == null ? null : current.meta(), meta, partition);
                 batch.unmarkUnreferenced(partition, keyGeneration);
-                replicas.change(batch, current, new ReplicaState(meta, keyGeneration));
+                ReplicaState next = new ReplicaState(meta, keyGeneration);
+                if (compactCounts != null) {
+                    Bytes counts = KeyCountsV1.encode(next, true, compactCounts);
+                    batch.put(RocksFamily.META, MetaKeys.counts(partition), counts.toArray());
+                }
+                replicas.change(batch, current, next);
             }
             finished = true;
             replicas.flush();

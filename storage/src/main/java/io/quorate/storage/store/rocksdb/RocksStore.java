@@ -151,7 +151,7 @@ public final class RocksStore implements KeyValueStore {
     }
 
     /** Returns the database for incoming snapshots, and starts a migration if the first one is corrupt. */
-    private DatabaseStore target() {
+    DatabaseStore target() {
         if (second == null && first.database.isCorrupted()) {
             try {
                 startMigration();
