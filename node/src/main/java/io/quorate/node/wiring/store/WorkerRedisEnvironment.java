@@ -60,6 +60,7 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
         this.shared = shared;
         this.store = store;
         this.access = access;
+        shared.keyspace().cache = store::cacheUsage;
     }
 
     @Override
