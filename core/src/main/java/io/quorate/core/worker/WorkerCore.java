@@ -236,6 +236,11 @@ public final class WorkerCore {
         resources.log().written(sequence);
     }
 
+    /** Whether, since the last call, anything but relaxed writes has asked for a sync. That affects only how soon it starts. */
+    public boolean takeSyncAwaited() {
+        return resources.log().takeSyncAwaited();
+    }
+
     public boolean hasRelaxedDatabase() {
         return context.redis().config().hasRelaxed();
     }

@@ -75,6 +75,25 @@ class RelaxedDatabasesTest extends RedisScenario {
     }
 
     @Test
+    void aLeaderAsksForAnEarlySyncOnlyIfAClientWaitsForTheDisk() {
+        assertThat(takeSyncAwaited("w1")).isTrue();
+        assertThat(takeSyncAwaited("w2")).isTrue();
+
+        isAnsweredUnsynced(1, "SET k new");
+        assertThat(takeSyncAwaited("w1")).isFalse();
+        assertThat(takeSyncAwaited("w2")).isTrue();
+
+        isAnsweredUnsynced(2, "SET k v");
+        assertThat(takeSyncAwaited("w1")).isTrue();
+    }
+
+    private boolean takeSyncAwaited(String worker) {
+        boolean[] isAwaited = {false};
+        cluster.worker(worker).act(core -> isAwaited[0] = core.takeSyncAwaited());
+        return isAwaited[0];
+    }
+
+    @Test
     void theFollowersDoNotSufficeWithoutTheLeader() {
         send(1, "SET k new");
         write("w2", "w3");

@@ -23,6 +23,8 @@ final class PendingRecords {
     private BlockBuffer filling;
     private long nextSequence;
     private boolean writerIdle;
+    private boolean isFillingAwaited;
+    private int blocksInFlight;
     private @Nullable String rejection;
 
     PendingRecords(LogSettings settings, long nextSequence, Runnable wakeWriter) {
@@ -50,10 +52,11 @@ final class PendingRecords {
         return nextSequence++;
     }
 
-    /** Wakes a writer if one has room for a block and records are pending. */
-    void wakeWriterIfIdle() {
+    /** Wakes a writer if one has room for a block and one is due. */
+    void wakeWriterIfIdle(boolean isAwaited) {
         synchronized (this) {
-            if (!writerIdle || (filling.isEmpty() && full.isEmpty())) {
+            isFillingAwaited |= isAwaited && !filling.isEmpty();
+            if (!writerIdle || (full.isEmpty() && !isFillingDue())) {
                 return;
             }
             writerIdle = false;
@@ -68,16 +71,23 @@ final class PendingRecords {
      */
     synchronized @Nullable BlockBuffer poll(boolean hasRoomForMore) {
         BlockBuffer next = full.poll();
-        if (next == null && !filling.isEmpty()) {
+        if (next == null && isFillingDue()) {
             next = filling;
+            isFillingAwaited = false;
             filling = emptyBuffer(settings.blockBytes());
         }
         writerIdle = next == null || hasRoomForMore;
+        blocksInFlight += next == null ? 0 : 1;
         return next;
+    }
+
+    private boolean isFillingDue() {
+        return !filling.isEmpty() && (isFillingAwaited || blocksInFlight == 0);
     }
 
     /** Returns a buffer to the pool once its block is durable. */
     synchronized void written(BlockBuffer buffer) {
+        blocksInFlight--;
         pendingBytes.addAndGet(-buffer.payloadBytes());
         recycle(buffer);
     }

@@ -127,9 +127,13 @@ public final class SharedLog implements AutoCloseable {
         return unsynced.writtenSequence(durableSequence());
     }
 
-    /** Wakes a writer. Calling this once after several appends lets them share a block. */
-    public void write() {
-        pending.wakeWriterIfIdle();
+    /**
+     * Wakes a writer. Calling this once after several appends lets them share a block.
+     *
+     * @param isAwaited whether the pending records are worth a sync beside those in flight. Otherwise theirs follows those.
+     */
+    public void write(boolean isAwaited) {
+        pending.wakeWriterIfIdle(isAwaited);
     }
 
     /**

@@ -67,7 +67,7 @@ class DiskLogTest {
         SharedLog log = open(settings, 0);
         for (long sequence = 1; sequence <= 12; sequence++) {
             log.append(LogHarness.record(sequence, SharedLog.MAX_RECORD_BYTES).asBuffer());
-            log.write();
+            log.write(true);
             await(log, sequence);
             log.release(sequence - 1);
         }

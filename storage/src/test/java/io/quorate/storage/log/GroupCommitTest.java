@@ -44,11 +44,11 @@ class GroupCommitTest {
         files.waiting.drainPermits();
         files.guard.drainPermits();
         log.append(Bytes.utf8("first").asBuffer());
-        log.write();
+        log.write(true);
         assertThat(files.waiting.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
         for (int i = 0; i < 1_000; i++) {
             log.append(LogHarness.record(i, 100).asBuffer());
-            log.write();
+            log.write(true);
         }
         assertThat(log.durableSequence()).isZero();
         files.guard.release(Integer.MAX_VALUE / 2);
@@ -74,7 +74,7 @@ class GroupCommitTest {
 
         for (int i = 0; i < 2; i++) {
             log.append(Bytes.utf8("in flight").asBuffer());
-            log.write();
+            log.write(true);
             assertThat(files.waiting.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
         }
         log.append(Bytes.utf8("pending").asBuffer());
@@ -97,8 +97,8 @@ class GroupCommitTest {
         }
         assertThat(wakeups).hasValue(0);
 
-        pending.wakeWriterIfIdle();
-        pending.wakeWriterIfIdle();
+        pending.wakeWriterIfIdle(true);
+        pending.wakeWriterIfIdle(true);
 
         assertThat(wakeups).hasValue(1);
         assertThat(pending.poll(false))

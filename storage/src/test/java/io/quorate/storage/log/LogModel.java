@@ -74,6 +74,7 @@ final class LogModel {
 
     /** Gives the pending records a block, if there is room, and does not write it yet. */
     void begin() throws IOException {
+        harness.log().write(true);
         LogWriter.Write write = harness.log().writer.begin(SyncDepth.MAX_DEPTH);
         if (write != null) {
             inFlight.add(write);

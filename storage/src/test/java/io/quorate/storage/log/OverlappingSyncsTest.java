@@ -107,6 +107,7 @@ class OverlappingSyncsTest {
         SharedLog log = model.harness().log();
         List<LogWriter.Write> writes = begin(model, 2);
         model.append(LogHarness.record(8, RECORD_BYTES));
+        log.write(true);
 
         log.writer.finish(writes.getLast());
         assertThat(log.writer.begin(SyncDepth.MAX_DEPTH)).isNull();
@@ -114,6 +115,20 @@ class OverlappingSyncsTest {
         model.flush();
 
         assertThat(log.segments()).extracting(SegmentInfo::lastSequence).containsExactly(7L, 8L);
+    }
+
+    @Test
+    void recordsThatNobodyAwaitsFollowTheBlocksInFlight() throws IOException {
+        LogModel model = withDurableBlocks(0);
+        SharedLog log = model.harness().log();
+        LogWriter.Write first = begin(model, 1).getFirst();
+        model.append(LogHarness.record(2, RECORD_BYTES));
+        log.write(false);
+        assertThat(log.writer.begin(SyncDepth.MAX_DEPTH)).isNull();
+
+        log.writer.finish(first);
+
+        assertThat(log.writer.begin(SyncDepth.MAX_DEPTH)).isNotNull();
     }
 
     @Test
@@ -145,6 +160,7 @@ class OverlappingSyncsTest {
         List<LogWriter.Write> writes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             model.append(LogHarness.record(100 + i, RECORD_BYTES));
+            model.harness().log().write(true);
             writes.add(Objects.requireNonNull(model.harness().log().writer.begin(SyncDepth.MAX_DEPTH)));
         }
         return writes;

@@ -168,6 +168,11 @@ public final class Replica {
         return sharedLog.persist(record, this);
     }
 
+    /** Notes that a client waits for the disk, even if the partition has a relaxed database. */
+    public void awaitSync() {
+        sharedLog.awaitSync();
+    }
+
     /** Returns whether the durable sequence number has advanced. TLA+ action {@code Sync}. */
     boolean recordDurable(long sequence) {
         boolean advanced = sequence > durableSequence;

@@ -26,6 +26,7 @@ public final class WorkerLog {
     private long writtenBytes;
     private long backlogBytes;
     private long installs;
+    private boolean isSyncAwaited;
 
     public WorkerLog(WorkerContext context, long lastSequence) {
         this.context = context;
@@ -36,17 +37,34 @@ public final class WorkerLog {
     /** Writes the record, and notifies the replica when it is durable. */
     long persist(LogRecord record, Replica replica) {
         long writtenBefore = writtenBytes;
-        long sequence = persist(record);
+        long sequence = append(record);
         long bytes = writtenBytes - writtenBefore;
         pendingRecords.addLast(new PendingRecord(sequence, bytes, replica));
         backlogBytes += bytes;
-        if (context.hasRelaxed(replica.partition)) {
+        boolean hasRelaxed = context.hasRelaxed(replica.partition);
+        if (hasRelaxed) {
             unwritten.add(replica);
         }
+        isSyncAwaited |= !hasRelaxed || !replica.leads(); // only a leader knows what its clients wait for
         return sequence;
     }
 
     public long persist(LogRecord record) {
+        awaitSync();
+        return append(record);
+    }
+
+    void awaitSync() {
+        isSyncAwaited = true;
+    }
+
+    public boolean takeSyncAwaited() {
+        boolean wasAwaited = isSyncAwaited;
+        isSyncAwaited = false;
+        return wasAwaited;
+    }
+
+    private long append(LogRecord record) {
         lastSequence++;
         writtenBytes += EntrySizes.of(record);
         context.emit(new Effect.Persist(lastSequence, record));

@@ -235,7 +235,7 @@ final class WorkerLoop implements StoreExecutor.Core {
                     input(_ -> {});
                 }
             }
-            disk.log.write();
+            disk.log.write(core.takeSyncAwaited());
             batcher.flush();
             backups.iterationEnded();
             publishMap();

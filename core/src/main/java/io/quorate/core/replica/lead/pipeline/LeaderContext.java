@@ -58,11 +58,12 @@ public record LeaderContext(
 
     /** Calls the listener once the entry is applied, or, for a relaxed database, released. */
     public void await(long index, @Nullable Database database, CommitQueue.Listener listener) {
-        if (database != null
-                && index > replica.table.applied().index()
-                && worker.redis().config().isRelaxed(database)) {
+        if (index <= replica.table.applied().index()) {
+            listener.applied();
+        } else if (database != null && worker.redis().config().isRelaxed(database)) {
             relaxed.await(database, index, listener);
         } else {
+            replica.awaitSync();
             commits.await(index, listener);
         }
     }
