@@ -377,7 +377,7 @@ final class DatabaseStore implements AutoCloseable {
         try (var _ = database.enter()) {
             stagedSinceSync.set(true);
             database.deferCompaction(SNAPSHOT_FILES);
-            return new RocksSnapshotSink(database, replicas, partition);
+            return new RocksSnapshotSink(database, replicas, partition, counts.isCompact);
         }
     }
 

@@ -2,8 +2,10 @@ package io.quorate.storage.store.rocksdb;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Record;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.log.FieldTimes;
 import io.quorate.core.log.Space;
+import io.quorate.core.message.KeyCounts;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.port.KeyTally;
 import io.quorate.core.port.SnapshotSink;
@@ -65,7 +67,7 @@ public final class RocksBulkLoad implements AutoCloseable {
 
     /** Takes the records of one thread. */
     public final class Writer {
-        private record Share(int keyGeneration, KeyTally counts) {}
+        private record Share(RocksSnapshotSink sink, KeyTally counts) {}
 
         private final Buffer buffer = sort.newBuffer();
         private final Map<Integer, Share> shares = new HashMap<>();
@@ -81,19 +83,20 @@ public final class RocksBulkLoad implements AutoCloseable {
             encoded.clear();
             RecordCodecV1.write(encoded, record);
             share.counts().add(space, key, record, KeyTally.compactBytes(space, key, record.value()), 1);
-            int generation = DataKeys.generation(space, share.keyGeneration());
+            int generation = DataKeys.generation(space, share.sink().keyGeneration);
             add(RocksFamily.of(space), DataKeys.of(partition, generation, key), encoded.view());
             long dueMillis = FieldTimes.dueMillis(record);
             if (dueMillis != Record.NEVER) {
                 Due due = new Due(space, key, dueMillis);
-                add(RocksFamily.EXPIRY, ExpiryKeys.of(partition, share.keyGeneration(), due), Bytes.EMPTY);
+                add(RocksFamily.EXPIRY, ExpiryKeys.of(partition, share.sink().keyGeneration, due), Bytes.EMPTY);
             }
         }
 
         private Share newShare(int partition) {
+            stores.apply(partition).featureLevel(FeatureLevel.V0_7);
             RocksSnapshotSink sink = sinks.computeIfAbsent(
                     partition, _ -> stores.apply(partition).target().stageSnapshot(partition));
-            return new Share(sink.keyGeneration, new KeyTally(List.of(), true));
+            return new Share(sink, new KeyTally(List.of(), true));
         }
 
         private void add(RocksFamily family, byte[] key, Bytes value) {
@@ -118,19 +121,13 @@ public final class RocksBulkLoad implements AutoCloseable {
             return () -> writeFile(sorted, file);
         });
         Map<Integer, Staged> staged = new HashMap<>();
-        sinks.forEach((partition, sink) -> {
-            KeyTally sum = new KeyTally(List.of(), true);
-            writers.stream()
-                    .map(writer -> writer.shares.get(partition))
-                    .filter(Objects::nonNull)
-                    .forEach(share -> sum.add(share.counts()));
-            sink.compactCounts = sum.counts();
-            staged.put(
-                    partition,
-                    new Staged(
-                            sink,
-                            sum.counts().stream().mapToLong(each -> each.keys()).sum()));
-        });
+        writers.forEach(writer ->
+                writer.shares.values().forEach(share -> share.sink().counts.add(share.counts())));
+        sinks.forEach((partition, sink) -> staged.put(
+                partition,
+                new Staged(
+                        sink,
+                        sink.counts.counts().stream().mapToLong(KeyCounts::keys).sum())));
         return staged;
     }
 
