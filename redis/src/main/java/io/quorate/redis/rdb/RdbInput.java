@@ -122,7 +122,8 @@ public final class RdbInput {
         }
     }
 
-    private Bytes take(long max) {
+    /** Returns at least one byte, as a view. */
+    Bytes take(long max) {
         require(!isAtEnd(), TOO_SHORT);
         int from = at;
         at += (int) Math.min(max, chunk.length() - at);

@@ -142,7 +142,9 @@ public final class RestoredValue {
             scored.add(new StoredSortedSet.Entry(
                     first, ValueReader.score(element.parts().getLast())));
         } else {
-            items.add(new Item(first, target.type() == CollectionType.HASH ? element.part("value") : Bytes.EMPTY));
+            items.add(new Item(
+                    first,
+                    target.type() == CollectionType.HASH ? element.parts().get(1) : Bytes.EMPTY));
         }
         if (element.kind() == Element.Kind.EXPIRING_FIELD) {
             keyspace.budget().borrow(ELEMENT_HEAP_BYTES);

@@ -89,10 +89,10 @@ public final class BulkLoad {
             Parallel.repeat("load", THREADS, () -> {
                 RocksBulkLoad.Writer writer = records.new Writer();
                 Partitioning own = target.partitioning();
-                ScratchPartition scratch = new ScratchPartition(
-                        serials::getAndIncrement,
-                        (owner, space, key, record) -> writer.add(own.of(owner), space, key, record));
-                return () -> loadBatch(source, scratch);
+                ScratchPartition.Sink sink =
+                        (owner, space, key, record) -> writer.add(own.of(owner), space, key, record);
+                // Its fields change with each key, which costs the garbage collector least while it is young.
+                return () -> loadBatch(source, new ScratchPartition(serials::getAndIncrement, sink));
             });
             refused = target.install(records.finish(THREADS));
         } catch (RocksBulkLoad.RepeatedKeyException repeated) {
