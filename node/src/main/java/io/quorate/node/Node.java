@@ -99,9 +99,11 @@ public final class Node implements Service {
         }
     }
 
-    /** A node that is alone takes over no load from another, so it loads the classes of requests when it needs them. */
+    /** A node that is alone takes over no load from another, so unless it compiles ahead, it loads classes when it needs them. */
     private Vertx prepareProcess(CompletableFuture<Void> preloading, int loops) {
-        if (loops > 0 && context.identity().filter(NodeIdentity::isAlone).isEmpty()) {
+        if (loops > 0
+                && (JvmOptions.compilesAhead()
+                        || context.identity().filter(NodeIdentity::isAlone).isEmpty())) {
             preloading.join();
             RequestClasses.initialize();
         }

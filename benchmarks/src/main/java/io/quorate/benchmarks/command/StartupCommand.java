@@ -37,7 +37,7 @@ public final class StartupCommand extends ClusterCommand {
             names = "--idle",
             paramLabel = "S",
             description = "Seconds between the first write and the measurement of memory.")
-    private int idleSeconds = 10;
+    private int idleSeconds = 40;
 
     @Option(
             names = "--baseline",

@@ -43,6 +43,11 @@ public final class JvmOptions {
         return System.getProperty("java.vm.info", "").contains("sharing") && isGiven("-XX:AOTCache=");
     }
 
+    /** Whether the process should compile its code before requests need it (ADR 94). */
+    public static boolean compilesAhead() {
+        return value("AOTCompileEagerly").filter("true"::equals).isPresent();
+    }
+
     private static Optional<String> ask(Function<HotSpotDiagnosticMXBean, String> call) {
         try {
             return Optional.ofNullable(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class))

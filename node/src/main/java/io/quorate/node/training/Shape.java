@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.sweep;
+package io.quorate.node.training;
 
 import java.io.IOException;
 import java.util.ArrayList;

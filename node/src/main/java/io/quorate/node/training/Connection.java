@@ -1,10 +1,8 @@
-package io.quorate.benchmarks.sweep;
+package io.quorate.node.training;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.api.Bytes;
-import io.quorate.benchmarks.stores.Store;
 import io.quorate.core.redis.Reply;
 import io.quorate.transfer.redis.Resp;
 import io.quorate.transfer.redis.RespReader;
@@ -13,14 +11,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** A RESP2 client that skips replies. Decoding them would add the same time to both stores, and flatter the slower one. */
-final class Connection implements AutoCloseable {
+public final class Connection implements Data.Server<IOException>, AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /** Longer than a worker retries a command. */
+    private static final int TIMEOUT_MILLIS = 60_000;
+
     /** A reply was an error. The connection can still be used. */
-    static final class ErrorReply extends IOException {
+    public static final class ErrorReply extends IOException {
         private static final long serialVersionUID = 1;
 
         ErrorReply(String message) {
@@ -33,20 +33,29 @@ final class Connection implements AutoCloseable {
     private final RespReader in;
 
     Connection(InetSocketAddress address) throws IOException {
-        socket.connect(address, Store.TIMEOUT_MILLIS);
-        socket.setSoTimeout(Store.TIMEOUT_MILLIS);
+        socket.connect(address, TIMEOUT_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.setTcpNoDelay(true);
         in = new RespReader(socket.getInputStream());
     }
 
     static byte[] encode(List<List<String>> commands) {
-        return commands.stream()
-                .map(command -> RedisConnection.encode(command.toArray(String[]::new)))
-                .collect(Collectors.joining())
-                .getBytes(ISO_8859_1);
+        StringBuilder text = new StringBuilder();
+        for (List<String> command : commands) {
+            text.append('*').append(command.size()).append("\r\n");
+            for (String word : command) {
+                text.append('$')
+                        .append(word.length())
+                        .append("\r\n")
+                        .append(word)
+                        .append("\r\n");
+            }
+        }
+        return text.toString().getBytes(ISO_8859_1);
     }
 
-    void run(List<List<String>> commands) throws IOException {
+    @Override
+    public void run(List<List<String>> commands) throws IOException {
         exchange(encode(commands), commands.size());
     }
 
@@ -68,8 +77,8 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** Returns the reply of a command that answers with a bulk string. */
-    String bulk(List<String> command) throws IOException {
+    @Override
+    public String bulk(List<String> command) throws IOException {
         socket.getOutputStream().write(encode(List.of(command)));
         Reply reply = in.reply();
         if (!(reply instanceof Reply.Bulk(Bytes value))) {

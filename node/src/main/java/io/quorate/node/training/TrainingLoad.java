@@ -1,4 +1,4 @@
-package io.quorate.node.cluster;
+package io.quorate.node.training;
 
 import io.quorate.node.config.NodeConfig;
 import io.quorate.platform.threads.Pause;
@@ -53,13 +53,28 @@ public final class TrainingLoad {
             "ZINCRBY board 7 #",
             "ZREVRANK board #",
             "XADD stream MAXLEN ~ 1000 * event VALUE",
+            "PUBLISH channel:# VALUE",
             "EVAL redis.call('INCR',KEYS[1]);return{redis.call('PEXPIRE',KEYS[1],2000)} 1 limit:#");
+
+    private static final List<String> SUBSCRIPTIONS =
+            List.of("SUBSCRIBE channel:#", "UNSUBSCRIBE channel:#", "PSUBSCRIBE news:#*", "PUNSUBSCRIBE");
+
+    /** The method, the target and the body of what applications send besides GET and PUT. */
+    private static final List<String> ORDINARY_REQUESTS = List.of(
+            "DELETE /kv/training:# ",
+            "POST /kv/visits:#?add=1 ",
+            "GET /collections/hash:#?db=1 ",
+            "GET /kv?prefix=training:#&limit=10 ",
+            "POST /batch {\"items\":[{\"op\":\"put\",\"key\":\"a#\",\"value\":\"1\",\"ttl\":\"3s\"},{\"op\":\"get\",\"key\":\"b\"}]}");
+
+    private static final int REQUESTS_PER_ORDINARY = 16;
 
     private volatile boolean finished;
 
     private enum Protocol {
         REDIS,
         REDIS_DATABASE,
+        SUBSCRIBER,
         HTTP;
 
         byte[] request(long number) {
@@ -72,29 +87,34 @@ public final class TrainingLoad {
                     }
                     yield writes ? command("SET", key, VALUE) : command("GET", key);
                 }
-                case REDIS_DATABASE -> number == 0 ? command("SELECT", "1") : ordinaryCommand();
+                case REDIS_DATABASE -> number == 0 ? command("SELECT", "1") : command(pick(ORDINARY_COMMANDS));
+                case SUBSCRIBER -> command(pick(SUBSCRIPTIONS));
                 case HTTP ->
-                    (writes ? "PUT" : "GET") + " /kv/" + key + " HTTP/1.1\r\nHost: localhost\r\n"
-                            + (writes ? "Content-Length: " + VALUE.length() + "\r\n\r\n" + VALUE : "\r\n");
+                    number % REQUESTS_PER_ORDINARY == 0
+                            ? http(pick(ORDINARY_REQUESTS))
+                            : http(writes ? "PUT" : "GET", "/kv/" + key, writes ? VALUE : "");
             };
             return text.getBytes(StandardCharsets.US_ASCII);
         }
 
-        private static String ordinaryCommand() {
+        private static String[] pick(List<String> templates) {
             ThreadLocalRandom random = ThreadLocalRandom.current();
-            return command(ORDINARY_COMMANDS
-                    .get(random.nextInt(ORDINARY_COMMANDS.size()))
+            return templates
+                    .get(random.nextInt(templates.size()))
                     .replace("#", Integer.toString(random.nextInt(KEYS / 10)))
                     .replace("VALUE", VALUE)
-                    .split(" ", -1));
+                    .split(" ", -1);
+        }
+
+        private static String http(String... parts) {
+            return parts[0] + " " + parts[1] + " HTTP/1.1\r\nHost: localhost\r\n"
+                    + (parts[2].startsWith("{") ? "Content-Type: application/json\r\n" : "")
+                    + (parts[0].equals("GET") ? "" : "Content-Length: " + parts[2].length() + "\r\n") + "\r\n"
+                    + parts[2];
         }
 
         private static String command(String... args) {
-            StringBuilder text = new StringBuilder("*" + args.length + "\r\n");
-            for (String arg : args) {
-                text.append('$').append(arg.length()).append("\r\n").append(arg).append("\r\n");
-            }
-            return text.toString();
+            return new String(Connection.encode(List.of(List.of(args))), StandardCharsets.US_ASCII);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.sweep;
+package io.quorate.node.training;
 
 import io.quorate.platform.files.Resources;
 import java.util.Arrays;
@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
  *
  * @param isWalk whether it reads or writes a whole collection or string
  * @param isDirect whether it cannot run in a transaction or a script
+ * @param needsModule whether Valkey has it only with a module
  */
-public record Sample(String call, List<String> preparations, boolean isWalk, boolean isDirect) {
+public record Sample(String call, List<String> preparations, boolean isWalk, boolean isDirect, boolean needsModule) {
     private static final String OMIT = "omit ";
     private static final Pattern SIZED =
-            Pattern.compile("\\{[smnx]}|\\{dump}|\\b(" + String.join("|", Data.KEYS) + ")\\b");
+            Pattern.compile("\\{[smnxj]}|\\{dump}|\\b(" + String.join("|", Data.KEYS) + ")\\b");
 
     public static List<Sample> all() {
         return lines().stream()
@@ -39,17 +40,26 @@ public record Sample(String call, List<String> preparations, boolean isWalk, boo
     }
 
     static Sample parse(String line) {
-        List<String> parts = List.of(line.replaceFirst("^(walk|direct) ", "").split(" ; "));
+        List<String> parts =
+                List.of(line.replaceFirst("^(walk|direct|module) ", "").split(" ; "));
         return new Sample(
-                parts.getFirst(), parts.subList(1, parts.size()), line.startsWith("walk "), line.startsWith("direct "));
+                parts.getFirst(),
+                parts.subList(1, parts.size()),
+                line.startsWith("walk "),
+                line.startsWith("direct "),
+                line.startsWith("module "));
     }
 
     public String command() {
         return call.split(" ", 2)[0];
     }
 
+    public boolean allows(Shape shape) {
+        return !isDirect || shape == Shape.ALONE || shape == Shape.PIPELINE;
+    }
+
     /** Whether its work can depend on the size of the data. */
-    boolean isSized() {
+    public boolean isSized() {
         return SIZED.matcher(call + " " + preparations).find();
     }
 }
