@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Condition;
+import io.quorate.api.IdempotencyKey;
 import io.quorate.api.Lifetime;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.Value;
@@ -130,6 +131,15 @@ class RelaxedDatabasesTest extends RedisScenario {
         assertThat(unsyncedResultOf(new ClientRequest.Write(one))).isNotEqualTo("pending");
         assertThat(unsyncedResultOf(new ClientRequest.Write(both))).isEqualTo("pending");
         assertThat(unsyncedResultOf(new ClientRequest.Write(one.withAcks(2)))).isEqualTo("pending");
+    }
+
+    @Test
+    void theResponseToARetryWaitsForTheDisksThatItCounts() {
+        var write =
+                new ClientRequest.Write(new WriteRequest(put(KEY), Optional.of(IdempotencyKey.of(KEY, "once", KEY))));
+        assertThat(unsyncedResultOf(write)).isNotEqualTo("pending");
+
+        assertThat(unsyncedResultOf(write)).isEqualTo("pending");
     }
 
     @Test

@@ -28,14 +28,22 @@ public final class SimulatedRedis implements RedisEnvironment {
 
     private static final Bytes EXISTS = Bytes.utf8("EXISTS");
 
-    private final SimulatedCluster cluster;
-
+    private final Supplier<List<SizeLimit>> limits;
+    private final Supplier<RedisConfig> config;
+    private final boolean forgetsReadOnly;
     private final Supplier<SimulatedDisk> disk;
     private final BooleanSupplier isSlow;
     private final ScriptEngine scripts = new LuaEngine();
 
-    SimulatedRedis(SimulatedCluster cluster, Supplier<SimulatedDisk> disk, BooleanSupplier isSlow) {
-        this.cluster = cluster;
+    SimulatedRedis(
+            Supplier<List<SizeLimit>> limits,
+            Supplier<RedisConfig> config,
+            boolean forgetsReadOnly,
+            Supplier<SimulatedDisk> disk,
+            BooleanSupplier isSlow) {
+        this.limits = limits;
+        this.config = config;
+        this.forgetsReadOnly = forgetsReadOnly;
         this.disk = disk;
         this.isSlow = isSlow;
     }
@@ -66,17 +74,17 @@ public final class SimulatedRedis implements RedisEnvironment {
 
     @Override
     public List<SizeLimit> sizeLimits() {
-        return cluster.redisConfig().limits();
+        return limits.get();
     }
 
     @Override
     public RedisConfig config() {
-        return cluster.controllers.committedState().redisConfig();
+        return config.get();
     }
 
     @Override
     public boolean mayStore(int partition, Space space, Bytes key) {
-        return !(cluster.hasBug(InjectedBug.FAILOVER_FORGETS_READ_ONLY) && space == Space.SYSTEM)
+        return !(forgetsReadOnly && space == Space.SYSTEM)
                 && disk.get().read(partition, space, key).isPresent();
     }
 

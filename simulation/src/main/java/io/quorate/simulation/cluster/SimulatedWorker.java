@@ -218,7 +218,9 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
                 disk.recover(cluster::recovers),
                 now());
         core.attach(new SimulatedRedis(
-                cluster,
+                () -> cluster.redisConfig().limits(),
+                () -> cluster.controllers.committedState().redisConfig(),
+                cluster.hasBug(InjectedBug.FAILOVER_FORGETS_READ_ONLY),
                 this::disk,
                 () -> cluster.hasRedisClients() && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
         if (cluster.has(Feature.SEARCH)) {

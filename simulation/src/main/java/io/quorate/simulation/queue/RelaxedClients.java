@@ -37,8 +37,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -203,31 +205,29 @@ public final class RelaxedClients extends DatabaseClient {
     @Override
     public void check() {
         Map<String, Long> indexes = indexes();
+        // A read may have seen such a token before its loss, and a retry may have committed it later.
+        Set<String> lost = cluster.lostInPowerFailures.stream()
+                .flatMap(entry -> entry.changes().stream())
+                .flatMap(change -> change instanceof Change.Put put ? Stream.of(text(put.record())) : Stream.empty())
+                .collect(Collectors.toSet());
         TreeMap<Long, Long> seenByNanos = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
         for (Call call : calls) {
             long seen = seenByNanos.lowerEntry(call.sentNanos()).getValue();
             Long index = indexes.get(call.token());
             if (index == null && !call.token().isEmpty()) {
-                checkLoss(call);
+                if (!lost.contains(call.token())) {
+                    throw violation(Invariant.RELAXED_SURVIVES, call + " was lost without a power failure");
+                }
+                cluster.coverage.record(Coverage.RareEvent.RELAXED_WRITE_LOST);
             } else if (index == null ? !log.wasAbsent(key, seen) : index < seen + (call.writes() ? 1 : 0)) {
                 throw violation(
                         Invariant.LINEARIZABLE, call + " precedes entry " + seen + ", which an earlier call has seen");
-            } else if (index != null) {
+            } else if (index != null && !lost.contains(call.token())) {
                 seenByNanos.put(
                         call.endedNanos(),
                         Math.max(index, seenByNanos.lastEntry().getValue()));
             }
         }
-    }
-
-    private void checkLoss(Call call) {
-        if (cluster.lostInPowerFailures.stream()
-                .flatMap(entry -> entry.changes().stream())
-                .noneMatch(change ->
-                        change instanceof Change.Put put && text(put.record()).equals(call.token()))) {
-            throw violation(Invariant.RELAXED_SURVIVES, call + " was lost without a power failure");
-        }
-        cluster.coverage.record(Coverage.RareEvent.RELAXED_WRITE_LOST);
     }
 
     /** Returns the committed entry of each token. */

@@ -68,6 +68,8 @@ final class WriteEvaluator {
         /** The response if it has not. */
         private Outcome outcome = OrphanedWrites.UNKNOWN;
 
+        private boolean isReplay;
+
         private Attempt(Origin origin, WriteRequest request, long deadlineNanos, @Nullable Transaction transaction) {
             super(leader, origin, deadlineNanos, transaction);
             this.request = request;
@@ -122,6 +124,7 @@ final class WriteEvaluator {
         /** Ends with an outcome that follows from the log. */
         Next replay(Outcome recorded) {
             outcome = recorded;
+            isReplay = true;
             return new Next.Commit(openEntry.lastAssignedIndex());
         }
 
@@ -131,10 +134,11 @@ final class WriteEvaluator {
             return new Next.Confirm(openEntry.lastAssignedIndex());
         }
 
-        /** The options {@code w} and {@code explain} are about disks. */
+        /** The options {@code w} and {@code explain} are about disks, and the response to a retry counts a quorum of them. */
         @Override
         protected @Nullable Database onlyDatabase() {
             if (!leader.worker().hasRelaxed(leader.replica().partition)
+                    || isReplay
                     || transaction != null
                     || request.opensSession()
                     || request.clears()
