@@ -74,7 +74,7 @@ export function RedisDatabases({ db }) {
         <td>${durability}</td>
       </tr>`)}
     <//>
-    ${polled.value && html`<p>Other databases are ${polled.value.defaultDurability}. A relaxed one may lose its last second in a power failure.</p>`}
+    ${polled.value && html`<p class="hint">Other databases are ${polled.value.defaultDurability}. A relaxed one may lose its last second in a power failure.</p>`}
     ${defaultLimit && html`<p><code>maxmemory</code> limits each database without a limit of its own to ${byteSize(defaultLimit.maxBytes)}, with <code>${defaultLimit.policy}</code>.</p>`}
   <//>`;
 }
