@@ -73,6 +73,10 @@ public final class RequestView implements PartitionView {
     private final WorkerContext context;
     private final OpenEntry openEntry;
     private final LeaderContext leader;
+
+    /** False while the request is about to replace what it reads. */
+    public boolean caches = true;
+
     // Most requests need none of these, so each is created for its first element.
     private Map<StoreKey, Loaded> stored = Collections.emptyMap();
     private SequencedSet<StoreKey> misses = NO_MISSES;
@@ -267,7 +271,7 @@ public final class RequestView implements PartitionView {
         if (requiredIndex != openEntry.lastAssignedIndex() && openEntry.isUncommitted(space, key)) {
             requiredIndex = openEntry.lastAssignedIndex();
         }
-        return switch (openEntry.lookup(space, key)) {
+        return switch (openEntry.lookup(space, key, caches && space.isClientData())) {
             case Lookup.Found(Record record) -> needed(space, key, record);
             case Lookup.Absent _ -> null;
             case Lookup.NotInMemory _ -> readStore(new StoreKey(space, key)).orElse(null);
@@ -290,7 +294,7 @@ public final class RequestView implements PartitionView {
         }
         inlineBytes += now.get().record().map(Record::bytes).orElse(0L);
         // The store's cache has a key almost as quickly, and a second copy would become garbage in the old generation.
-        if (at.space() != Space.KEYS || now.get().record().isEmpty()) {
+        if (caches && (at.space() != Space.KEYS || now.get().record().isEmpty())) {
             replica.table.loaded(at.space(), at.key(), now.get().record());
         }
         return keep(at, now.get().record());

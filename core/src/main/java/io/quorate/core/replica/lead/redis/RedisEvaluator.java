@@ -96,6 +96,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     private final RedisBatch request;
     private final CommandEngine.Scope scope;
     private final RedisScheduler scheduler;
+    private final CommandRuns runs;
 
     /** Set if the request is an attempt of a blocking command. */
     private Waiters.@Nullable Waiter waiter;
@@ -131,6 +132,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         this.request = request;
         this.scope = scope;
         this.scheduler = scheduler;
+        this.runs = new CommandRuns(context, request, transaction == null);
     }
 
     /** Runs the request as an attempt of a blocking command, once it is its turn. */
@@ -237,9 +239,11 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 || (mayBecomeLong() && context.redis().isLarge(log.next()))) {
             return view.hasMisses() ? Optional.empty() : Optional.of(runLong(log));
         }
-        running = log.next();
+        running = runs.next(log.replies.size());
+        view.caches = !runs.isOpen();
         view.omitStrings(this);
-        Optional<Next> wait = handle(shared.evaluator().evaluate(this, view, shared.budget()), log);
+        CommandEvaluator.Result evaluated = shared.evaluator().evaluate(this, view, shared.budget());
+        Optional<Next> wait = runs.accepts(evaluated) ? handle(evaluated, log) : Optional.empty();
         isRelaxed = isRelaxed && staysRelaxed(shared.runtime().keyspace().changes());
         scheduler.charge(shared.evaluator().end());
         return wait;
@@ -333,7 +337,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         } else if (!limits.pressure.diskSpace().admits(done.spaceUse())) {
             log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
         } else if (request.attempt().isPresent()) {
-            log.add(done.reply(), done.changes(), shared.budget().changedBytes());
+            log.add(runs.close(done.reply()), done.changes(), shared.budget().changedBytes());
         } else {
             log.add(done.reply());
         }
