@@ -160,6 +160,11 @@ public final class RdbInput {
         return packer.toBytes();
     }
 
+    /** Whether a string follows that is not compressed, and has less than 16 KiB. */
+    public boolean hasShortString() {
+        return peek() < LENGTH_32 || (peek() >= INTEGER && peek() < COMPRESSED);
+    }
+
     public Bytes string() {
         if (peek() < INTEGER) {
             return bytes(length());

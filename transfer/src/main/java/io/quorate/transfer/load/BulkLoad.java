@@ -89,10 +89,10 @@ public final class BulkLoad {
             Parallel.repeat("load", THREADS, () -> {
                 RocksBulkLoad.Writer writer = records.new Writer();
                 Partitioning own = target.partitioning();
-                ScratchPartition.Sink sink =
+                RestoredRecords.Sink sink =
                         (owner, space, key, record) -> writer.add(own.of(owner), space, key, record);
                 // Its fields change with each key, which costs the garbage collector least while it is young.
-                return () -> loadBatch(source, new ScratchPartition(serials::getAndIncrement, sink));
+                return () -> loadBatch(source, new RestoredRecords(serials::getAndIncrement, sink));
             });
             refused = target.install(records.finish(THREADS));
         } catch (RocksBulkLoad.RepeatedKeyException repeated) {
@@ -114,14 +114,14 @@ public final class BulkLoad {
         return 1 + ((whole.key().length() + 3 * whole.bytes()) >> 10) + chunks * CHUNK_KIB;
     }
 
-    private boolean loadBatch(Source source, ScratchPartition scratch) throws IOException {
+    private boolean loadBatch(Source source, RestoredRecords restorer) throws IOException {
         List<Item.Key> batch = new ArrayList<>();
         int kib = read(source, batch);
         try {
             for (Item.Key key : batch) {
                 WholeKey whole = key.whole();
                 try (whole) {
-                    scratch.restore(contexts.get(key.database()), whole);
+                    restorer.restore(contexts.get(key.database()), whole);
                 } catch (CommandException rejected) {
                     throw CommandPipeline.explain(
                             file,

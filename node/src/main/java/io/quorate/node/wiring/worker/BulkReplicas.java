@@ -3,7 +3,6 @@ package io.quorate.node.wiring.worker;
 import io.quorate.api.Partitioning;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
-import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
@@ -70,13 +69,14 @@ record BulkReplicas(List<WorkerNode> loops, ClusterMap map, Numbering numbering,
 
     @Override
     public RocksStore store(int partition) {
-        return (RocksStore) leaderOf(partition).disk.store;
+        return (RocksStore) holderOf(partition).disk.store;
     }
 
-    private WorkerNode leaderOf(int partition) {
+    private WorkerNode holderOf(int partition) {
         return loops.stream()
-                .filter(node ->
-                        map.route(partition).flatMap(PartitionRoute::leader).equals(Optional.of(node.disk.member())))
+                .filter(node -> map.route(partition)
+                        .filter(route -> route.configuration().contains(node.disk.member()))
+                        .isPresent())
                 .findFirst()
                 .orElse(loops.getFirst());
     }
@@ -85,7 +85,7 @@ record BulkReplicas(List<WorkerNode> loops, ClusterMap map, Numbering numbering,
     public Set<Integer> install(Map<Integer, RocksBulkLoad.Staged> snapshots) throws IOException {
         Set<Integer> refused = new HashSet<>();
         for (int partition : snapshots.keySet()) {
-            WorkerNode node = leaderOf(partition);
+            WorkerNode node = holderOf(partition);
             RocksBulkLoad.Staged staged = Objects.requireNonNull(snapshots.get(partition));
             if (node.disk.internal("").toFile().getUsableSpace() < settings.diskReserveBytes()) {
                 throw new IOException("No space left on device, apart from DISK_RESERVE");

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -71,6 +72,7 @@ public final class RocksBulkLoad implements AutoCloseable {
 
         private final Buffer buffer = sort.newBuffer();
         private final Map<Integer, Share> shares = new HashMap<>();
+        private final Function<Integer, Share> shareOf = this::newShare;
         private final ByteWriter sortKey = new ByteWriter();
         private final ByteWriter encoded = new ByteWriter();
 
@@ -79,7 +81,7 @@ public final class RocksBulkLoad implements AutoCloseable {
         }
 
         public void add(int partition, Space space, Bytes key, Record record) {
-            Share share = shares.computeIfAbsent(partition, this::newShare);
+            Share share = shares.computeIfAbsent(partition, shareOf);
             encoded.clear();
             RecordCodecV1.write(encoded, record);
             share.counts().add(space, key, record, KeyTally.compactBytes(space, key, record.value()), 1);

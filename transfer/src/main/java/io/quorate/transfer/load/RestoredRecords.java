@@ -3,6 +3,7 @@ package io.quorate.transfer.load;
 import io.quorate.api.Bytes;
 import io.quorate.api.Command;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.api.Value;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Turns one key after another into the records that RESTORE would write to an empty partition. Not thread-safe. */
-final class ScratchPartition implements PartitionView, Budget.Allowance {
+final class RestoredRecords implements PartitionView, Budget.Allowance {
     /** The first entry of a log is a barrier, so no later version of a key, and no later collection ID, has this revision. */
     private static final Revision REVISION = new Revision(1, 1);
 
@@ -34,13 +35,30 @@ final class ScratchPartition implements PartitionView, Budget.Allowance {
     private final Sink sink;
 
     /** @param serials returns a number that no other collection of the cluster has */
-    ScratchPartition(LongSupplier serials, Sink sink) {
+    RestoredRecords(LongSupplier serials, Sink sink) {
         this.serials = serials;
         this.sink = sink;
     }
 
     /** The caller limits the memory, which is a few times the size of the value. */
     void restore(Keyspace.Context context, WholeKey whole) throws CommandException {
+        Record given = whole.record();
+        // A short string is its own record. Building it would add much work for the load, and for the JIT compiler.
+        if (whole.elements().isEmpty()
+                && given.value().bytes().length() <= Math.min(context.maxValueBytes(), Limits.MAX_VALUE_BYTES)
+                && context.database().canHold(whole.key())) {
+            Bytes key = context.database().stored(whole.key());
+            sink.add(
+                    key,
+                    Space.KEYS,
+                    key,
+                    Record.of(given.value(), REVISION, context.nowMillis(), given.expiresMillis()));
+        } else {
+            build(context, whole);
+        }
+    }
+
+    private void build(Keyspace.Context context, WholeKey whole) throws CommandException {
         Budget budget = new Budget(this);
         keyspace.begin(context, this, budget);
         try {
