@@ -106,6 +106,11 @@ final class Pipeline {
         return waitingBytes + heldBytes + queues.reservedBytes();
     }
 
+    /** The memory of the replies that are complete, but have not been emitted. */
+    long heldBytes() {
+        return heldBytes;
+    }
+
     /** Counts the replies to parts of a command, or releases them if the size is negative. */
     void hold(long bytes) {
         heldBytes += bytes;
