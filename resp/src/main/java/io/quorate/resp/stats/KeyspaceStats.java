@@ -56,10 +56,10 @@ public final class KeyspaceStats {
                 evicted_keys:%d
                 keyspace_hits:%d
                 keyspace_misses:%d
-                quorate_cache_bytes:%d
-                quorate_cache_limit_bytes:%d
-                quorate_cache_reads:%d
-                quorate_cache_misses:%d
+                record_cache_bytes:%d
+                record_cache_limit_bytes:%d
+                record_cache_reads:%d
+                record_cache_misses:%d
                 """.formatted(
                         expiredKeys,
                         expiredFields,
