@@ -134,7 +134,7 @@ public final class PeersBenchmark {
         LoadGenerator strings = target.store().generator();
         Load load = workload.load();
         return switch (workload) {
-            case SET, SET_1, SET_512, SET_64X16 -> runAndVerify(target, strings, load, timing, usage);
+            case SET, SET_1, SET_64X16 -> runAndVerify(target, strings, load, timing, usage);
             case GET, GET_64X16 -> strings.run(load, timing, usage);
             case JSON_SET ->
                 json(target, "JSON.SET", "$", workspace.content().document()).run(load, timing, usage);

@@ -23,7 +23,6 @@ public enum PeersWorkload {
     JSON_NUMINCRBY(1, DURABLE, KVROCKS),
     SET(3, DURABLE, HTTP, MEMORY, WAITAOF, ETCD),
     GET(3, DURABLE, HTTP, MEMORY, WAITAOF, ETCD),
-    SET_512(3, DURABLE, WAITAOF),
     SET_64X16(3, DURABLE, MEMORY, ALWAYS),
     GET_64X16(3, DURABLE, MEMORY, ALWAYS),
     BULLMQ(3, DURABLE, MEMORY, ALWAYS),
@@ -82,7 +81,6 @@ public enum PeersWorkload {
         return switch (this) {
             case GET -> Load.READS;
             case SET_1 -> new Load(Action.PUT, 1, 1);
-            case SET_512 -> new Load(Action.PUT, 512, 1);
             case SET_64X16, ZADD_64X16 -> Load.PIPELINED_WRITES;
             case GET_64X16 -> new Load(Action.GET, 64, 16);
             default -> Load.WRITES;

@@ -24,13 +24,10 @@ record Program(String title, String name, String debianPackage) {
      * @throws IllegalStateException with installation instructions, if it is not installed
      */
     Path path() {
-        return path("leave it out with --only or --with");
-    }
-
-    Path path(String alternative) {
-        return found().orElseThrow(() -> new IllegalStateException(("%s is not installed. On Debian and Ubuntu:"
-                        + " sudo apt-get update && sudo apt-get install -y %s. Or %s.")
-                .formatted(name, debianPackage, alternative)));
+        return found().orElseThrow(
+                        () -> new IllegalStateException(("The program '%s' is not installed. On Debian and Ubuntu:"
+                                        + " sudo apt-get update && sudo apt-get install -y %s. Or leave out what needs it.")
+                                .formatted(name, debianPackage)));
     }
 
     Optional<Path> found() {

@@ -121,7 +121,7 @@ public final class StartupBenchmark {
         int port = ServeStore.takePorts(workspace) + ServeStore.REDIS_OFFSET;
         List<String> flags =
                 List.of("--port", "" + port, "--bind", "127.0.0.1", "--dir", "" + workspace.directory(), "--save", "");
-        List<String> valkey = List.of(RedisStore.program().path("omit --load").toString());
+        List<String> valkey = List.of(RedisStore.program().path().toString());
         List<Double> seconds = new ArrayList<>();
         for (List<String> program :
                 List.of(valkey, valkey, List.of(QuorateStore.script().toString(), "redis-server"))) {

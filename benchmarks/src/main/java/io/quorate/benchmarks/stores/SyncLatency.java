@@ -20,7 +20,7 @@ import redis.clients.jedis.Jedis;
 public record SyncLatency(long millis, boolean isSerial) {
     public static final SyncLatency NONE = new SyncLatency(0, false);
 
-    private static final Program COMPILER = new Program("a C compiler", "cc", "gcc libc6-dev");
+    private static final Program COMPILER = new Program("C", "cc", "build-essential");
     private static final String LIBRARY = "slow-syncs";
 
     /** Enough writes that one of them is delayed by nothing but its sync. */
@@ -37,7 +37,7 @@ public record SyncLatency(long millis, boolean isSerial) {
         }
         String library = directory.resolve(LIBRARY + ".so").toString();
         SystemCommand.runOrThrow(
-                COMPILER.path("omit --sync-latency").toString(),
+                COMPILER.path().toString(),
                 "-shared",
                 "-fPIC",
                 "-O2",

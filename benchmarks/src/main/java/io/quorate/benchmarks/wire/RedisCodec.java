@@ -55,7 +55,7 @@ public final class RedisCodec implements Codec {
         this.valueLength = bytes("\r\n$" + content.valueBytes() + "\r\n");
     }
 
-    private static byte[] bytes(String text) {
+    static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -21,13 +21,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes keys equal in both clusters with a three-way merge. Every write is recorded in the ledger before it is sent and
@@ -147,7 +146,7 @@ final class Reconciler {
                         expiry(version, aheadMillis)));
             }
         }
-        return writeWithCollections(updates, steps, shortCollections, staleCollections);
+        return write(updates, steps, shortCollections, staleCollections);
     }
 
     private static boolean isShort(Record collection) {
@@ -161,22 +160,18 @@ final class Reconciler {
      *
      * @param collections the target's version of each
      */
-    private List<Bytes> writeWithCollections(
+    private List<Bytes> write(
             Map<Bytes, CommonAncestor> updates,
             List<Step> steps,
             Map<Bytes, Optional<Record>> collections,
             Consumer<Bytes> large)
             throws RequestFailedException {
-        AtomicReference<@Nullable RequestFailedException> failure = new AtomicReference<>();
+        AtomicBoolean hasFailed = new AtomicBoolean();
         List<WholeKey> small = collections.keySet().stream()
-                .gather(Gatherers.mapConcurrent(CONCURRENT_READS, key -> readSmall(key, failure)))
+                .gather(Gatherers.mapConcurrent(CONCURRENT_READS, key -> readSmall(key, hasFailed)))
                 .flatMap(Optional::stream)
                 .toList();
         try {
-            RequestFailedException failed = failure.get();
-            if (failed != null) {
-                throw failed;
-            }
             for (WholeKey whole : small) {
                 steps.add(step(whole, Objects.requireNonNull(collections.remove(whole.key()))));
             }
@@ -187,13 +182,13 @@ final class Reconciler {
         }
     }
 
-    /** @param failure receives an error; later reads do not wait for the same one */
-    private Optional<WholeKey> readSmall(Bytes key, AtomicReference<@Nullable RequestFailedException> failure) {
+    /** After an error, the rest of the batch is left to {@link #copyCollection} too, which reports it. */
+    private Optional<WholeKey> readSmall(Bytes key, AtomicBoolean hasFailed) {
         reads.acquireUninterruptibly();
         try {
-            return failure.get() == null ? from.readCollection(key, SMALL_BYTES) : Optional.empty();
+            return hasFailed.get() ? Optional.empty() : from.readCollection(key, SMALL_BYTES);
         } catch (RequestFailedException failed) {
-            failure.set(failed);
+            hasFailed.set(true);
             return Optional.empty();
         } finally {
             reads.release();

@@ -417,12 +417,14 @@ class ReconcilerTest {
     }
 
     @Test
-    void aFailedReadOfASmallCollectionFailsItsBatch() {
+    void aSmallCollectionThatCannotBeReadIsLeftToItsOwnCopy() throws RequestFailedException {
         storeCollection(from, KEY, 1);
         from.losesRequests = true;
 
-        assertThatThrownBy(() -> reconcile(false)).isInstanceOf(RequestFailedException.class);
-        assertThat(stale).isEmpty();
+        reconcile(false);
+
+        assertThat(stale).containsExactly(KEY);
+        assertThatThrownBy(this::copyCollection).isInstanceOf(RequestFailedException.class);
     }
 
     private void copyCollection() throws RequestFailedException {
