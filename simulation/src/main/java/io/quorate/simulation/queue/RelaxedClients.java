@@ -58,6 +58,7 @@ public final class RelaxedClients extends DatabaseClient {
     /** Longer than a restart takes, so that the restarted worker is the first to reply to a fence. */
     private static final long SLOW_SYNC_MILLIS = 800;
 
+    private static final long CUT_MILLIS = 50;
     private static final long RECOVERY_MILLIS = 5_000;
     private static final int MAX_ATTEMPTS = 10;
 
@@ -178,7 +179,7 @@ public final class RelaxedClients extends DatabaseClient {
             run(RECOVERY_MILLIS / 5);
             delaySyncs(SLOW_SYNC_MILLIS);
             token = "relaxed-" + ++lastToken;
-            await(write(relaxed, List.of("SET token " + token), false));
+            writeAtLeader(token);
         }
         PartitionState state =
                 cluster.controllers.committedState().partition(partition).orElseThrow();
@@ -195,6 +196,21 @@ public final class RelaxedClients extends DatabaseClient {
         if (!indexes().containsKey(token)) {
             throw violation(Invariant.RELAXED_SURVIVES, "the power failure of " + victim.id + " has lost " + token);
         }
+    }
+
+    /** Sometimes the leader's first appends are lost, so that only it has the entry for a while. */
+    private void writeAtLeader(String token) {
+        SimulatedWorker leader = cluster.controllers
+                .committedState()
+                .partition(partition)
+                .flatMap(PartitionState::leader)
+                .map(member -> cluster.worker(member.worker()))
+                .orElse(cluster.workers.getFirst());
+        if (time.chance(0.5)) {
+            cluster.workers.forEach(other -> cluster.network.cut(leader.id, other.id));
+            after(CUT_MILLIS, cluster.network::healAll);
+        }
+        await(leader, write(relaxed, List.of("SET token " + token), false));
     }
 
     private void delaySyncs(long millis) {
