@@ -74,7 +74,7 @@ public final class RequestView implements PartitionView {
     private final OpenEntry openEntry;
     private final LeaderContext leader;
 
-    /** False while the request is about to replace what it reads. */
+    /** False while the request is likely to replace what it reads from the memtables. */
     public boolean caches = true;
 
     // Most requests need none of these, so each is created for its first element.
@@ -294,7 +294,7 @@ public final class RequestView implements PartitionView {
         }
         inlineBytes += now.get().record().map(Record::bytes).orElse(0L);
         // The store's cache has a key almost as quickly, and a second copy would become garbage in the old generation.
-        if (caches && (at.space() != Space.KEYS || now.get().record().isEmpty())) {
+        if (at.space() != Space.KEYS || now.get().record().isEmpty()) {
             replica.table.loaded(at.space(), at.key(), now.get().record());
         }
         return keep(at, now.get().record());
