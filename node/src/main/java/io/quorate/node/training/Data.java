@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The keys of one size in one database of a store, and the values of the samples' variables. */
 final class Data {
-    /** Each has as many elements as the size says, or ten times as many bytes. */
+    /** Each has as many elements as the size says, or ten times as many bytes. The index has up to 1,000 documents. */
     static final List<String> KEYS = List.of(
             "string bits zeros hash volatile list set set2 pool zset scores names places visitors stream KEYS documents"
                     .split(" "));

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * The second half of the AOT training run. It starts a relaxed {@code redis-server} and sends it every command, so that the cache covers
- * the startup of a node and the first call of each.
+ * The second half of the AOT training run. It starts a relaxed {@code redis-server} and sends it every command, so that the
+ * cache covers the startup of a node and the first call of each.
  */
 public final class NodeTraining {
     /** Within the ports that the training cluster has to itself. */
@@ -48,7 +48,7 @@ public final class NodeTraining {
     }
 
     /**
-     * Returns whether the node has answered all calls. It shuts down when the process exits.
+     * Returns whether the node has acknowledged a write. It shuts down when the process exits.
      *
      * @param redisServer runs that command with the given arguments
      */
@@ -76,14 +76,16 @@ public final class NodeTraining {
             warmUp.pass();
         }
         NodeTraining training = new NodeTraining(redisPort, password);
-        for (int polls = 0; polls < MAX_POLLS && node.isAlive() && !training.answers(List.of("DEL", "key")); polls++) {
-            Pause.millis(POLL_MILLIS);
+        for (int polls = 0; !training.answers(List.of("SET", "key", "value")); polls++) {
+            if (polls == MAX_POLLS || !node.isAlive() || !Pause.millis(POLL_MILLIS)) {
+                return false;
+            }
         }
         try {
             training.runSamples();
         } catch (IOException e) {
-            LoggerFactory.getLogger(NodeTraining.class).error("The node of the training run did not answer", e);
-            return false;
+            // At idle priority, a call may time out. The cache is useful all the same.
+            LoggerFactory.getLogger(NodeTraining.class).warn("The training run has skipped some commands", e);
         }
         training.runOmitted();
         return node.isAlive();
@@ -125,10 +127,11 @@ public final class NodeTraining {
         }
     }
 
-    /** Returns whether a call succeeds on a new connection. */
+    /** Returns whether a call succeeds on a new connection. Another server on the port rejects the password, and gets no call. */
     private boolean answers(List<String> call) {
         try (Connection connection = new Connection(address)) {
-            connection.run(List.of(login, call));
+            connection.run(List.of(login));
+            connection.run(List.of(call));
             return true;
         } catch (IOException failed) {
             return false;

@@ -108,7 +108,9 @@ public final class WarmUp implements Data.Server<RuntimeException> {
         decoder.add(request, request.length);
         while (decoder.next() instanceof CommandDecoder.Decoded.Complete complete) {
             reply = partition.run(complete.command(), isLong);
-            replies.add(reply, ReplyWriter.RESP2, isLong ? ReplyBuffer.LARGE_BYTES + 1 : 0, 1, 0);
+            for (int version = ReplyWriter.RESP2; version <= ReplyWriter.RESP3; version++) {
+                replies.add(reply, version, isLong ? ReplyBuffer.LARGE_BYTES + 1 : 0, 1, 0);
+            }
             while (!replies.isEmpty()) {
                 replies.take().release();
             }
