@@ -29,6 +29,9 @@ public final class WarmUp implements Data.Server<RuntimeException> {
     private static final int PASSES = 30;
     private static final Duration MAX_DURATION = Duration.ofMinutes(1);
 
+    /** A longer pause would make the process look idle, and it would release its memory now instead of afterwards. */
+    private static final long MAX_PAUSE_MILLIS = 1_500;
+
     /** A node with a smaller heap has no memory to spare for the data and the compiler. */
     private static final long MIN_HEAP_BYTES = 240L << 20;
 
@@ -69,8 +72,9 @@ public final class WarmUp implements Data.Server<RuntimeException> {
                 long passNanos = System.nanoTime();
                 warmUp.pass();
                 Pressure pressure = ForegroundThread.isAnyStarved() ? Pressure.STARVED : Pressure.LIGHT;
-                Pause.millis(Duration.ofNanos(BackgroundJob.WARM_UP.pauseNanos(pressure, System.nanoTime() - passNanos))
-                        .toMillis());
+                long pauseNanos = BackgroundJob.WARM_UP.pauseNanos(pressure, System.nanoTime() - passNanos);
+                Pause.millis(
+                        Math.min(MAX_PAUSE_MILLIS, Duration.ofNanos(pauseNanos).toMillis()));
             }
             LoggerFactory.getLogger(WarmUp.class)
                     .info(
