@@ -2,6 +2,8 @@ package io.quorate.node.member;
 
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.Gate;
+import io.quorate.node.jvm.JvmOptions;
+import io.quorate.node.jvm.RequestClasses;
 import io.quorate.node.logging.LogSetup;
 import io.quorate.node.snapshot.NodeSnapshots;
 import io.quorate.node.startup.DirectoryStart;
@@ -163,6 +165,10 @@ public final class MemberStart {
                     worker.bulkTarget(loops.first().config()),
                     new SizeCheck(this::limits, worker::countDatabases),
                     node.config().member().acceptsLoss());
+            // This starts the compilation of all commands, which would have taken a core from the load.
+            if (JvmOptions.compilesAhead()) {
+                RequestClasses.initialize(worker::execute);
+            }
             return true;
         } catch (StartupException failure) {
             reason = String.valueOf(failure.getMessage());

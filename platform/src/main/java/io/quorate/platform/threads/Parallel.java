@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Shares one job among several threads. They yield to the JIT compiler, whose work speeds them up. */
+/** Shares one job among several threads. */
 public final class Parallel {
     /** Does a part of the job, and returns false if there was none left. */
     public interface Step {
@@ -19,7 +19,7 @@ public final class Parallel {
     /** Gives each thread a step to repeat, and waits for all. The first failure stops the others, and is thrown. */
     public static void repeat(String name, int threads, Supplier<Step> steps) throws IOException {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        try (ExecutorService pool = Executors.newThreadPerTaskExecutor(BackgroundThreads.named(name))) {
+        try (ExecutorService pool = Executors.newThreadPerTaskExecutor(BackgroundThreads.withFullShare(name))) {
             for (int thread = 0; thread < threads; thread++) {
                 pool.execute(() -> {
                     try {

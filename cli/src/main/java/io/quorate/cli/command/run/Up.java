@@ -111,7 +111,7 @@ public final class Up extends PrintingCommand implements RunningCluster.Events {
             warnIfLowMemory(cluster.plan().workers(), settings);
             if (trainingSeconds != null) {
                 // Puts them into the AOT cache.
-                RequestClasses.initialize();
+                RequestClasses.initialize(Runnable::run);
             }
             cluster.start();
             printAddresses(data.directory(), cluster);

@@ -7,6 +7,7 @@ import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.core.redis.RedisEnvironment;
+import io.quorate.core.replica.lead.Leader;
 import io.quorate.core.worker.WorkerCore;
 import io.quorate.node.config.WorkerConfig;
 import io.quorate.platform.heap.HeapLimits;
@@ -24,16 +25,25 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The replicas of a node that is alone, as a bulk load needs them. */
 record BulkReplicas(List<WorkerNode> loops, ClusterMap map, Numbering numbering, WorkerConfig settings)
         implements BulkLoad.Target, RedisEnvironment {
     private static final long TIMEOUT_SECONDS = 60;
+
+    /** A small snapshot is staged before the first leaders are established. */
+    private static final long ELECTION_SECONDS = 10;
+
     private static final long POLL_MILLIS = 5;
 
     /** Returns empty for the JSON store, and below the feature level whose formats a bulk load writes. */
     static Optional<BulkLoad.Target> of(List<WorkerNode> loops, WorkerConfig settings) throws IOException {
         WorkerNode first = loops.getFirst();
+        await(
+                first,
+                TIMEOUT_SECONDS,
+                core -> core.map().routes().size() == core.map().partitions());
         return first.disk.store instanceof RocksStore && ask(first, WorkerCore::level) >= FeatureLevel.V0_7
                 ? Optional.of(new BulkReplicas(loops, ask(first, WorkerCore::map), first.service.numbering(), settings))
                 : Optional.empty();
@@ -45,6 +55,15 @@ record BulkReplicas(List<WorkerNode> loops, ClusterMap map, Numbering numbering,
         return answer.completeOnTimeout(Optional.empty(), TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join()
                 .orElseThrow(() -> new IOException("the node's worker has stopped, or does not reply"));
+    }
+
+    /** Waits for a condition, but not for longer than this. */
+    private static void await(WorkerNode node, long seconds, Function<WorkerCore, Boolean> condition)
+            throws IOException {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!ask(node, condition) && System.nanoTime() - endNanos < 0) {
+            Pause.millis(POLL_MILLIS);
+        }
     }
 
     @Override
@@ -83,6 +102,20 @@ record BulkReplicas(List<WorkerNode> loops, ClusterMap map, Numbering numbering,
 
     @Override
     public Set<Integer> install(Map<Integer, RocksBulkLoad.Staged> snapshots) throws IOException {
+        for (WorkerNode node : loops) {
+            long held = IntStream.range(0, map.partitions())
+                    .filter(partition -> holderOf(partition).equals(node))
+                    .count();
+            await(
+                    node,
+                    ELECTION_SECONDS,
+                    core -> core.replicas().stream()
+                                    .filter(roles -> roles.leader()
+                                            .filter(Leader::isEstablished)
+                                            .isPresent())
+                                    .count()
+                            >= held);
+        }
         Set<Integer> refused = new HashSet<>();
         for (int partition : snapshots.keySet()) {
             WorkerNode node = holderOf(partition);

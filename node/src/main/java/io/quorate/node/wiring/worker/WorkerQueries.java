@@ -39,6 +39,14 @@ public record WorkerQueries(List<Supervisor<WorkerNode>> loops) {
                 .join();
     }
 
+    /** Runs a task on the first event loop, and waits for it. */
+    public void execute(Runnable task) {
+        ask(CHECK_TIMEOUT, false, (_, answer) -> {
+            task.run();
+            answer.complete(true);
+        });
+    }
+
     /** Returns the checks of {@code /rolloutz} that fail. */
     public List<String> unmetChecks() {
         return ask(
