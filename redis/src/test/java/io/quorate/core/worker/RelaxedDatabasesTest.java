@@ -7,6 +7,8 @@ import io.quorate.api.Command;
 import io.quorate.api.Condition;
 import io.quorate.api.IdempotencyKey;
 import io.quorate.api.Lifetime;
+import io.quorate.api.Outcome;
+import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.Value;
 import io.quorate.api.WriteRequest;
@@ -140,6 +142,22 @@ class RelaxedDatabasesTest extends RedisScenario {
         assertThat(unsyncedResultOf(write)).isNotEqualTo("pending");
 
         assertThat(unsyncedResultOf(write)).isEqualTo("pending");
+    }
+
+    @Test
+    void aReadNamesAPositionBeforeTheNextWriteOfItsKey() {
+        assertThat(isAnsweredUnsynced(1, "SET k new")).isTrue();
+        cluster.worker("w1").beginIteration();
+        cluster.write("other", "w1", WriteRequest.of(put(RELAXED.stored(Bytes.utf8("other")))), TIMEOUT_NANOS);
+        cluster.read("w1", ReadRequest.linearizable(KEY), TIMEOUT_NANOS);
+        cluster.write("next", "w1", WriteRequest.of(put(KEY)), TIMEOUT_NANOS);
+        cluster.worker("w1").endIteration();
+        run("settle");
+
+        ReadOutcome read = ((ClientReply.Read) cluster.response("read")).outcome();
+        assertThat(cluster.result("read")).contains("new");
+        assertThat(read.answeredBy().orElseThrow().applied())
+                .isLessThan(((Outcome.Applied) cluster.outcome("next").orElseThrow()).revision());
     }
 
     @Test

@@ -69,7 +69,12 @@ public final class RelaxedReplies implements LeaderComponent {
      * sharded database stands for all, because its prefixes can span them.
      */
     public long lastIndex(Database database) {
-        return lastIndex > appliedIndex() && (database.isSharded() || databases.get(database.code())) ? lastIndex : 0;
+        return isAheadOfState(database) || (database.isSharded() && lastIndex > appliedIndex()) ? lastIndex : 0;
+    }
+
+    /** Whether the replies of a database may have shown more than the applied state has. */
+    public boolean isAheadOfState(Database database) {
+        return lastIndex > appliedIndex() && databases.get(database.code());
     }
 
     /** Call it when a member has written or synced more. */

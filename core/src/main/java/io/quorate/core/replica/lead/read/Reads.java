@@ -112,7 +112,7 @@ public final class Reads {
 
     private void lookUp(PendingRead<ClientRequest.Read> read) {
         Bytes key = read.request.request().key();
-        if (leader.relaxed().lastIndex(Database.of(key)) > 0
+        if (leader.relaxed().isAheadOfState(Database.of(key))
                 && !leader.term().hasEnded()
                 && openEntry.isUncommitted(Space.KEYS, key)
                 && context.rules.enforces(Rule.READ_SEES_RELAXED_WRITES)) {
@@ -134,7 +134,8 @@ public final class Reads {
     private void lookUpUncommitted(PendingRead<ClientRequest.Read> read, Bytes key) {
         RequestView view = new RequestView(leader);
         Optional<Record> value = view.stored(key).filter(record -> !view.hasExpired(record.expiresMillis()));
-        view.revealRevisions();
+        // The response names this position, at which the key must not change again.
+        openEntry.close();
         LogPosition position = new LogPosition(leader.term().number, view.requiredIndex());
         leader.await(position.index(), Database.of(key), new CommitQueue.Listener() {
             @Override
