@@ -40,7 +40,8 @@ Rules == {
     "LostDiskRemains", "CreatedWithMinTerm", "RetainedAreFenced", "EstablishInCurrentTerm",
     "ElectInCurrentTerm", "DropUnneeded", "LeaderDiskCounts", "LeaderIsMember", "BarrierFirst",
     "HeldSnapshotIgnored", "AckAfterSync", "TermSurvives", "FenceQuorum",
-    "SequenceIsReported", "StartIsConfirmed"}   \* these two are rules of Restores.tla
+    "SequenceIsReported", "StartIsConfirmed",   \* these two are rules of Restores.tla, and the others of Relaxed.tla
+    "ReleaseOnQuorum", "KillKeepsWritten", "RestartAwaitsOthers", "OnlyRelaxedAreReleased"}
 
 ASSUME Broken \subseteq Rules
 ASSUME WriteQuorum \in 1..Cardinality(Initial)

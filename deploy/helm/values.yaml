@@ -19,6 +19,7 @@ node:
   # At least 3. When you lower this, a job first drains the highest pods.
   replicas: 3
   cpu: 500m
+  # Three times the data that is read regularly, and at least 512Mi more than that data. The cache takes what is unused.
   memory: 1Gi
   storage: 10Gi
   storageClass: ""

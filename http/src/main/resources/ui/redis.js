@@ -53,17 +53,17 @@ export function Migrations({ overview }) {
   <//>`;
 }
 
-/** @typedef {{ database: number, partition?: number, keys?: number, bytes?: number, maxBytes: number, policy: string }} Database */
+/** @typedef {{ database: number, partition?: number, keys?: number, bytes?: number, maxBytes: number, policy: string, durability: string }} Database */
 
 /** @param {{ db?: number }} properties */
 export function RedisDatabases({ db }) {
-  /** @type {import("./poll.js").Polled<{ databases: Database[], defaultLimit?: { maxBytes: number, policy: string } }>} */
+  /** @type {import("./poll.js").Polled<{ databases: Database[], defaultLimit?: { maxBytes: number, policy: string }, defaultDurability: string }>} */
   const polled = usePoll(() => getJson("/admin/databases"), DATABASE_POLL_MILLIS);
   const defaultLimit = polled.value?.defaultLimit;
   return html`<${Card} title="Databases" name="databases">
     <${PollStatus} polled=${polled} />
-    <${Table} label="Sizes of the databases" columns=${["Database", "Partition", "Keys", "Size", "Limit", "Policy", "Used"]}>
-      ${polled.value?.databases.map(({ database, partition, keys, bytes, maxBytes, policy }) => html`<tr key=${database} aria-current=${database === db}>
+    <${Table} label="Sizes of the databases" columns=${["Database", "Partition", "Keys", "Size", "Limit", "Policy", "Used", "Durability"]}>
+      ${polled.value?.databases.map(({ database, partition, keys, bytes, maxBytes, policy, durability }) => html`<tr key=${database} aria-current=${database === db}>
         <th scope="row"><a href=${hrefOf("data", { db: String(database) })} aria-label="Database ${database}">${database}</a></th>
         <td class="numbers">${partition ?? "all"}</td>
         <td class="numbers">${keys?.toLocaleString() ?? "–"}</td>
@@ -71,8 +71,10 @@ export function RedisDatabases({ db }) {
         <td class="numbers">${maxBytes ? byteSize(maxBytes) : "none"}</td>
         <td class="nowrap">${maxBytes ? policy : "–"}</td>
         <td class="numbers">${maxBytes && bytes !== undefined ? `${Math.floor((100 * bytes) / maxBytes)}%` : "–"}</td>
+        <td>${durability}</td>
       </tr>`)}
     <//>
+    ${polled.value && html`<p class="hint">Other databases are ${polled.value.defaultDurability}. A relaxed one may lose its last second in a power failure.</p>`}
     ${defaultLimit && html`<p><code>maxmemory</code> limits each database without a limit of its own to ${byteSize(defaultLimit.maxBytes)}, with <code>${defaultLimit.policy}</code>.</p>`}
   <//>`;
 }

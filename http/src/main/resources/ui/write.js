@@ -80,7 +80,7 @@ function Written({ written }) {
     <${Facts}
       facts=${[
         ["Database", written.db],
-        ["Durable on", `${written.acks} of ${written.replicas} replicas (quorum ${written.quorum})`],
+        ["Durable on", `${written.acks} of ${written.replicas} replicas (quorum ${written.quorum})${written.acks < written.quorum ? " so far; the database is relaxed" : ""}`],
         ["Revision", html`<code>${written.revision}</code>`],
         ["TTL kept", written.kept?.expiresAt && html`<${TimeLeft} until=${written.kept.expiresAt} />`],
         ["Content type kept", written.kept?.contentType],

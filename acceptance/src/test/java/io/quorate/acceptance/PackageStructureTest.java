@@ -46,7 +46,7 @@ class PackageStructureTest {
                     "node",
                     "jvm logging telemetry peer.frame peer peer.link peer.message metadata metadata.disk metadata.ratis access"
                             + " config directory wiring wiring.controller wiring.store wiring.stats wiring.worker snapshot startup"
-                            + " member . redisconf cluster"),
+                            + " member . redisconf cluster training"),
             Map.entry("storage.store", ". cache json rocksdb.layout rocksdb.shared rocksdb"),
             Map.entry("storage.log", "disk block ."),
             Map.entry(

@@ -4,7 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -29,6 +30,8 @@ public final class Bytes implements Comparable<Bytes> {
     private static final long FIRST_SECRET = 0x9E3779B97F4A7C15L;
 
     private static final long SECOND_SECRET = 0x243F6A8885A308D3L;
+
+    private static final int SCRATCH_CHARS = 256;
 
     private final byte[] array;
     private final int start;
@@ -176,16 +179,26 @@ public final class Bytes implements Comparable<Bytes> {
         return position >= 0 && size - position >= part.size && part.equalTo(array, start + position, part.size);
     }
 
+    /** Whether these bytes are well-formed UTF-8. */
+    public boolean isUtf8() {
+        // A decoder is faster for a long text, but costs more to create than a short one to check.
+        int at = start;
+        while (at < start + Math.min(size, SCRATCH_CHARS) && array[at] >= 0) {
+            at++;
+        }
+        if (at == start + size) {
+            return true;
+        }
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer rest = ByteBuffer.wrap(array, at, start + size - at);
+        CharBuffer discarded = CharBuffer.allocate(SCRATCH_CHARS);
+        while (decoder.decode(rest, discarded.clear(), true).isOverflow()) {}
+        return !rest.hasRemaining();
+    }
+
     /** Decodes these bytes as UTF-8; empty if they are malformed. */
     public Optional<String> asUtf8() {
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(array, start, size))
-                    .toString());
-        } catch (CharacterCodingException malformed) {
-            return Optional.empty();
-        }
+        return isUtf8() ? Optional.of(new String(array, start, size, StandardCharsets.UTF_8)) : Optional.empty();
     }
 
     @Override

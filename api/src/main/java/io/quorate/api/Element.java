@@ -76,8 +76,8 @@ public record Element(Kind kind, List<Bytes> parts) {
     /** The size of the parts, with an allowance for their names. */
     public long bytes() {
         long sum = 0;
-        for (Bytes part : parts) {
-            sum += part.length() + 16L;
+        for (int index = 0; index < parts.size(); index++) {
+            sum += parts.get(index).length() + 16L;
         }
         return sum;
     }

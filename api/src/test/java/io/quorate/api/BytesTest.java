@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -76,6 +78,22 @@ class BytesTest {
         assertThatThrownBy(() -> view.at(15)).isInstanceOf(ArrayIndexOutOfBoundsException.class);
         assertThat(view.compact()).isNotSameAs(view);
         assertThat(copy.compact()).isSameAs(copy);
+    }
+
+    @Test
+    void malformedUtf8IsFoundAtAnyPosition() {
+        for (String filler : List.of("a", "é", "\uD83D\uDE00")) {
+            for (int count : new int[] {0, 1, 127, 128, 255, 256, 257, 1_000}) {
+                String text = filler.repeat(count);
+                String hex = HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+                assertThat(Bytes.utf8(text + "\uFFFD").asUtf8()).contains(text + "\uFFFD");
+                for (String malformed : List.of("80", "c3", "c080", "eda080", "f09f98", "ff61")) {
+                    Bytes bytes = Bytes.wrap(HexFormat.of().parseHex("ff" + hex + malformed));
+                    assertThat(bytes.view(1, bytes.length()).asUtf8()).isEmpty();
+                    assertThat(bytes.view(1, 1 + hex.length() / 2).asUtf8()).contains(text);
+                }
+            }
+        }
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.quorate.benchmarks;
 import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.benchmarks.command.CommandsCommand;
 import io.quorate.benchmarks.command.JobsCommand;
-import io.quorate.benchmarks.command.JsonCommand;
 import io.quorate.benchmarks.command.LargeCommand;
 import io.quorate.benchmarks.command.MixCommand;
 import io.quorate.benchmarks.command.PeersCommand;
@@ -12,7 +11,6 @@ import io.quorate.benchmarks.command.ScaleCommand;
 import io.quorate.benchmarks.command.SearchCommand;
 import io.quorate.benchmarks.command.SizeCommand;
 import io.quorate.benchmarks.command.StartupCommand;
-import io.quorate.benchmarks.command.SteadyCommand;
 import io.quorate.benchmarks.load.LostWriteException;
 import io.quorate.platform.failure.ExitCode;
 import picocli.CommandLine;
@@ -28,7 +26,6 @@ import redis.clients.jedis.exceptions.JedisException;
         subcommands = {
             MixCommand.class,
             CommandsCommand.class,
-            JsonCommand.class,
             SearchCommand.class,
             PeersCommand.class,
             LargeCommand.class,
@@ -36,7 +33,6 @@ import redis.clients.jedis.exceptions.JedisException;
             RecoveryCommand.class,
             SizeCommand.class,
             ScaleCommand.class,
-            SteadyCommand.class,
             StartupCommand.class
         },
         description = {

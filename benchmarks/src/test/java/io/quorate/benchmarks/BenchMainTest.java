@@ -44,8 +44,10 @@ class BenchMainTest {
         assertThat(run("peers", "--with", "mysql")).isEqualTo(2);
         assertThat(run("large", "--only", "get")).isEqualTo(2);
         assertThat(run("large", "--size", "10")).isEqualTo(2);
-        assertThat(run("mix", "--minutes", "2")).isEqualTo(2);
-        assertThat(run("mix", "--serve", "3", "--event", "drain")).isEqualTo(2);
+        assertThat(run("mix", "--sync-latency", "3")).isEqualTo(2);
+        assertThat(run("mix", "--serial-syncs")).isEqualTo(2);
+        assertThat(run("mix", "--with", "waitaof")).isEqualTo(2);
+        assertThat(run("mix", "--nodes", "3", "--event", "drain")).isEqualTo(2);
         assertThat(run("search", "--documents", "15")).isEqualTo(2);
         assertThat(run("search", "--dimensions", "4096")).isEqualTo(2);
         assertThat(run("startup", "--rounds", "0")).isEqualTo(2);

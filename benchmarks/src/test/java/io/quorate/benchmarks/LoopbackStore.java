@@ -86,6 +86,9 @@ public final class LoopbackStore implements AutoCloseable {
     }
 
     private String response(List<String> words) {
+        if (!List.of("SET", "GET").contains(words.getFirst())) {
+            return "+OK\r\n";
+        }
         String key = words.get(1);
         if (words.getFirst().equals("SET")) {
             if (!key.equals(forgotten)) {

@@ -12,10 +12,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +79,28 @@ class ImportServerTest {
 
         assertThat(importFrom(restricted, "--dry-run --strict")).isZero();
         assertThat(command.errors.toString()).contains("would go to database 3.", "h = ");
+    }
+
+    /** A source that has denied a command is not asked again. The payload here is one that no release can decode. */
+    @ParameterizedTest
+    @CsvSource({":100, $1 x, 40, 40", ":100, -NOPERM, 20, 20", "-NOPERM, $1 x, 20, 0", ":99999999, $1 x, 40, 0"})
+    void aCollectionThatIsLargeOrCannotBeDumpedIsReadWithCommands(String size, String dump, int asked, int dumped) {
+        List<String> received = new CopyOnWriteArrayList<>();
+        String keys = IntStream.range(10, 30).mapToObj(key -> " $2 " + key).collect(Collectors.joining());
+        Function<List<String>, String> source = words -> {
+            received.add(words.getFirst());
+            return switch (words.getFirst()) {
+                case "SCAN" -> "*2 $1 " + (words.get(1).equals("0") ? 1 : 0) + " *20" + keys;
+                case "MEMORY" -> size;
+                case "DUMP" -> dump;
+                case "HPEXPIRETIME" -> "*1 :-1";
+                default -> reply(words, "");
+            };
+        };
+
+        assertThat(importFrom(source, "--dry-run")).isZero();
+        assertThat(Stream.of("MEMORY", "DUMP", "HSCAN").map(name -> Collections.frequency(received, name)))
+                .containsExactly(asked, dumped, 40);
     }
 
     @Test

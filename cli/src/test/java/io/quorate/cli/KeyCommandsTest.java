@@ -85,6 +85,14 @@ class KeyCommandsTest {
     }
 
     @Test
+    void aRelaxedWriteMayBeOnNoDiskYet() {
+        respondWith(201, REVISION, WRITTEN.replaceFirst("(acks\\W+)2", "$10"));
+
+        assertThat(run("put", "k", "v")).isZero();
+        assertThat(printed.toString()).contains("relaxed, so far synced on 0 of 3 replicas (quorum 2)");
+    }
+
+    @Test
     void putStoresTextAndPrintsTheReplicaCounts() {
         respondWith(201, REVISION, WRITTEN);
 

@@ -3,12 +3,15 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,6 +132,44 @@ class LauncherTest {
         Files.createFile(directory.resolve("lib/quorate.aot"));
 
         assertThat(run(name, Map.of(variable, options))).endsWith("false true\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "serve, '', true",
+        "redis-server, '', true",
+        "worker, '', true",
+        "up, '', false",
+        "serve, -XX:MaxRAM=256m, false",
+        "serve, -XX:TieredStopAtLevel=1, false"
+    })
+    void aNodeCompilesAheadIfItHasBothCompilers(String name, String options, boolean isEager)
+            throws IOException, InterruptedException {
+        install(Echo.class);
+        executable(directory.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
+
+        String command = run(name, Map.of("JAVA_HOME", directory.toString(), "QUORATE_JAVA_OPTS", options));
+
+        assertThat(command.contains("+AOTCompileEagerly")).as(command).isEqualTo(isEager);
+    }
+
+    /** The JVM ignores a name that matches nothing. */
+    @Test
+    void theMethodsThatAreNotInlinedExist() throws IOException, InterruptedException, ClassNotFoundException {
+        install(Echo.class);
+        executable(directory.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
+
+        List<MatchResult> methods = Pattern.compile("dontinline,(\\S+)::(\\w+)")
+                .matcher(run("serve", Map.of("JAVA_HOME", directory.toString())))
+                .results()
+                .toList();
+
+        assertThat(methods).isNotEmpty();
+        for (MatchResult method : methods) {
+            assertThat(Class.forName(method.group(1)).getDeclaredMethods())
+                    .extracting(Method::getName)
+                    .contains(method.group(2));
+        }
     }
 
     @ParameterizedTest

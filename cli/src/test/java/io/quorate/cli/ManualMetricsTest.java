@@ -137,7 +137,14 @@ class ManualMetricsTest {
                             BackupService.Status.NONE,
                             List.of(DEGRADED),
                             List.of(new AdminApi.Database(
-                                    1, Optional.of(0), Optional.of(1L), Optional.of(1L), 1 << 20, "noeviction")),
+                                    1,
+                                    Optional.of(0),
+                                    Optional.of(1L),
+                                    Optional.of(1L),
+                                    1 << 20,
+                                    "noeviction",
+                                    Optional.of("relaxed"))),
+                            List.of(1),
                             Survival.EMPTY)));
             WorkerMeters.bind(telemetry, Optional::empty);
             telemetry.certificate(Instant::now);

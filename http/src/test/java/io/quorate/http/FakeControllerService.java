@@ -85,6 +85,7 @@ final class FakeControllerService implements ControllerService {
     }
 
     AccessRules rules = AccessRules.NONE;
+    volatile int level = 1;
     volatile RedisConfig redisConfig = RedisConfig.NONE;
 
     /** Reports the result of each change of the rules. */
@@ -129,7 +130,7 @@ final class FakeControllerService implements ControllerService {
                 workers.size(),
                 checks,
                 ClusterSamples.SOFTWARE,
-                1,
+                level,
                 new TreeMap<>(Map.of("c1", ClusterSamples.SOFTWARE)),
                 false);
     }

@@ -24,6 +24,7 @@ import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.controller.MetadataLog.Activity;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
@@ -47,6 +48,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A worker backed by a map. It responds synchronously, and tests can override its outcomes. */
 final class FakeWorkerService implements WorkerService {
@@ -83,6 +85,8 @@ final class FakeWorkerService implements WorkerService {
 
     /** Empty while the worker does not know it. */
     volatile Optional<Numbering> numbering = Optional.of(Numbering.DEFAULT);
+
+    volatile Supplier<RedisConfig> redisConfig = () -> RedisConfig.NONE;
 
     private long index = 40;
 
@@ -251,6 +255,11 @@ final class FakeWorkerService implements WorkerService {
     @Override
     public void pull(Consumer<PullReport> callback) {
         callback.accept(new PullReport(64, 1, 2, 2, 4_096, 17));
+    }
+
+    @Override
+    public RedisConfig redisConfig() {
+        return redisConfig.get();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.quorate.http.HttpFixture.sendBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.cluster.SizeLimit;
@@ -105,6 +106,17 @@ class ShardedDatabaseHttpTest {
 
         assertThat(HeartbeatJson.write(response).asUtf8().orElseThrow())
                 .contains("\"limits\":[{\"database\":2,\"maxBytes\":900,\"policy\":\"NOEVICTION\"}]");
+        assertThat(HeartbeatJson.readResponse(HeartbeatJson.write(response))).contains(response);
+    }
+
+    @Test
+    void aHeartbeatResponseHasTheDurabilities() {
+        RedisConfig config = RedisConfig.NONE.withDurability(new Database(2), Optional.of(Durability.RELAXED));
+        var response = new HeartbeatResponse.Accepted(
+                FakeWorkerService.CLUSTER, 1, false, Optional.empty(), Optional.empty(), 8, false, config);
+
+        assertThat(HeartbeatJson.write(response).asUtf8().orElseThrow())
+                .contains("\"durability\":{\"byDefault\":\"DURABLE\",\"durable\":[],\"relaxed\":[2]}");
         assertThat(HeartbeatJson.readResponse(HeartbeatJson.write(response))).contains(response);
     }
 }

@@ -59,7 +59,8 @@ public final class Node implements Service {
         Optional<Member> opened = role == Role.NODE ? Optional.of(Member.open(config)) : Optional.empty();
         this.context = opened.isPresent() ? opened.get().context : new NodeContext(config, singleRoleTls(config));
         List<WorkerOptions> loops = role.hasWorker() ? WorkerOptions.ofLoops(context, processWorkers) : List.of();
-        Vertx vertx = shared.orElseGet(() -> prepareProcess(preloading, loops.size()));
+        Vertx vertx = shared.orElseGet(() -> prepareProcess(
+                preloading, loops.size(), opened.filter(Member::hasFilesToLoad).isPresent()));
         this.controller = Optional.of(new ControllerOptions(context))
                 .filter(_ -> role.hasController())
                 .map(options -> ControllerNode.supervised(vertx, options, this::fail));
@@ -99,11 +100,14 @@ public final class Node implements Service {
         }
     }
 
-    /** A node that is alone takes over no load from another, so it loads the classes of requests when it needs them. */
-    private Vertx prepareProcess(CompletableFuture<Void> preloading, int loops) {
-        if (loops > 0 && context.identity().filter(NodeIdentity::isAlone).isEmpty()) {
+    /** A node that is alone takes over no load from another, so unless it compiles ahead, it loads classes when it needs them. */
+    private Vertx prepareProcess(CompletableFuture<Void> preloading, int loops, boolean hasFilesToLoad) {
+        if (loops > 0
+                && !hasFilesToLoad
+                && (JvmOptions.compilesAhead()
+                        || context.identity().filter(NodeIdentity::isAlone).isEmpty())) {
             preloading.join();
-            RequestClasses.initialize();
+            RequestClasses.initialize(Runnable::run);
         }
         if (context.config().role() == Role.WORKER && !JvmOptions.usesAotCache()) {
             LoggerFactory.getLogger(Node.class)

@@ -5,6 +5,7 @@ import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.CommandEngine.Reads;
+import io.quorate.core.redis.SpaceUse;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.redis.command.ValueCondition;
@@ -56,6 +57,11 @@ record CommandSignature(CommandSpec<?> spec) implements CommandEngine.Signature 
             case "SORT", "SORT_RO", "EVALSHA", "EVALSHA_RO", "FT.DROP", "FT.DROPINDEX" -> Reads.UNDECLARED_KEYS;
             default -> Reads.VALUES;
         };
+    }
+
+    @Override
+    public boolean addsElements(Arguments command) {
+        return usesCollections() && spec.spaceUse() == SpaceUse.ADDS && spec.firstKey() == 1 && spec.hasOneKey(command);
     }
 
     @Override

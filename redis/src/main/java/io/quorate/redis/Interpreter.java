@@ -23,6 +23,7 @@ import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.redis.SpaceUse;
+import io.quorate.redis.collection.SortedSetAddition;
 import io.quorate.redis.command.CommandFamily;
 import io.quorate.redis.command.CommandIndex;
 import io.quorate.redis.command.CommandSpec;
@@ -64,6 +65,9 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
 
     /** What each argument of a direct command or transaction costs its worker, such as a lookup that finds nothing. */
     private static final int ARGUMENT_WORK = 10;
+
+    /** Bounds the memory of commands that run together. */
+    private static final int MAX_RUN_ARGUMENTS = 8_192;
 
     /** The commands that a script can call in Redis, but not always here. */
     private static final List<String> MISSING_IN_SCRIPTS =
@@ -139,15 +143,49 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
             }
         }
         isCompound = true;
-        List<Reply> replies = new ArrayList<>(atomicCommand.commands().size());
-        for (Arguments command : atomicCommand.commands()) {
+        List<Arguments> commands = atomicCommand.commands();
+        List<Reply> replies = new ArrayList<>(commands.size());
+        for (int end = 0; replies.size() < commands.size(); ) {
             keyspace.budget().admit(Usage.TRANSACTION_BYTES, keyspace.budget().touchedBytes());
             if (!keyspace.budget().charge(0)) {
                 break;
             }
-            replies.add(direct(command));
+            int next = replies.size();
+            boolean startsRun = next == end;
+            end = startsRun ? endOfRun(commands, next) : end;
+            if (startsRun && end - next > 1 && together(commands.subList(next, end)) instanceof Reply.Array(var all)) {
+                replies.addAll(all);
+                arguments += (long) all.size() * commands.get(next).count();
+            } else {
+                replies.add(direct(commands.get(next)));
+            }
         }
         return new Reply.Array(replies);
+    }
+
+    /** Returns the end of the commands that have the name, the key and the number of arguments of the first. */
+    private static int endOfRun(List<Arguments> commands, int from) {
+        Arguments first = commands.get(from);
+        int end = from + 1;
+        while (end < commands.size()
+                && first.count() > 1
+                && (end - from) * first.count() < MAX_RUN_ARGUMENTS
+                && commands.get(end).count() == first.count()
+                && commands.get(end).at(0).equals(first.at(0))
+                && commands.get(end).at(1).equals(first.at(1))) {
+            end++;
+        }
+        return end;
+    }
+
+    /** Returns an array of their replies if the commands have run in one pass over their collection. */
+    private Reply together(List<Arguments> run) {
+        Arguments first = run.getFirst();
+        return LeaderCommands.find(first)
+                .filter(spec -> spec.acceptsArity(first.count()))
+                .flatMap(spec -> SortedSetAddition.together(spec.name(), run).map(spec::withHandler))
+                .map(spec -> execute(spec, first, false))
+                .orElse(Reply.NULL);
     }
 
     @Override

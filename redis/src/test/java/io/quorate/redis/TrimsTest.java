@@ -160,7 +160,7 @@ class TrimsTest {
 
         assertThat(HexFormat.of().formatHex(key.toArray()) + " "
                         + HexFormat.of().formatHex(content.toArray()))
-                .isEqualTo("7b72656469733a317d01010101010100000000000000004002 0140418001b301e6019902cc02");
+                .isEqualTo("7b72656469733a317d01010101010100000000000000008002 0180018101e701");
         assertThatThrownBy(() ->
                         new Garbage(key, _ -> Optional.of(Bytes.wrap(new byte[] {2, 1}))).visit(() -> false, _ -> {}))
                 .hasMessageContaining("unknown format version 2");

@@ -88,7 +88,7 @@ final class LastReplies {
                 && (pipeline.isEmpty()
                         || pipeline.queues.isStopped()
                         || System.nanoTime() - activeNanos > LAST_REPLY_NANOS)) {
-            out.add(ABANDONED, client.protocol, 0, 1);
+            out.add(ABANDONED, client.protocol, 0, 1, 0);
             isCutShort = true;
         }
     }

@@ -39,8 +39,8 @@ final class Pipeline {
 
     /** What the pipelines of a worker share. */
     record Shared(PartitionQueues.Shared queues, CommandMeter meter, Spares<PendingCommand> commands) {
-        Shared(RedisBatchMerger.Scheduler scheduler, long commitDelayMillis, CommandMeter meter) {
-            this(new PartitionQueues.Shared(scheduler, commitDelayMillis), meter, new Spares<>(PendingCommand::new));
+        Shared(RedisBatchMerger.Scheduler scheduler, CommandMeter meter) {
+            this(new PartitionQueues.Shared(scheduler), meter, new Spares<>(PendingCommand::new));
         }
     }
 
@@ -104,6 +104,11 @@ final class Pipeline {
     /** The memory of those commands, and of their replies. */
     long bytes() {
         return waitingBytes + heldBytes + queues.reservedBytes();
+    }
+
+    /** The memory of the replies that are complete, but have not been emitted. */
+    long heldBytes() {
+        return heldBytes;
     }
 
     /** Counts the replies to parts of a command, or releases them if the size is negative. */

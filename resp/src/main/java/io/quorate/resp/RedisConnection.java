@@ -410,7 +410,7 @@ final class RedisConnection
             return;
         }
         updatePermits();
-        out.add(reply, version, memoryBytes, receivers);
+        out.add(reply, version, memoryBytes, receivers, pipeline.heldBytes());
         memory.update();
     }
 

@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget;
@@ -30,7 +31,8 @@ import java.util.function.Supplier;
  * The commands about the server that a script calls. The leader's worker answers them at once from what it knows,
  * without a connection and without asking other workers. Confined to the event loop.
  */
-public record ServerCalls(SubscriptionCounts counts, Supplier<ClusterMap> map, String version) {
+public record ServerCalls(
+        SubscriptionCounts counts, Supplier<ClusterMap> map, Supplier<RedisConfig> config, String version) {
     private static final String NOT_ALLOWED = "ERR This Redis command is not allowed from script";
 
     /** The work for each command of the table that COMMAND looks at, and for each topic that PUBSUB does. */
@@ -62,7 +64,7 @@ public record ServerCalls(SubscriptionCounts counts, Supplier<ClusterMap> map, S
         }
         return switch (spec.name()) {
             case "WAIT" -> followers(command);
-            case "WAITAOF" -> Reply.array(Reply.ONE, followers(command));
+            case "WAITAOF" -> Reply.array(new Reply.Int(config.get().hasRelaxed() ? 0 : 1), followers(command));
             case "LOLWUT" -> new Reply.Verbatim("Quorate ver. " + version + "\n");
             case "PUBSUB" -> pubSub(command, permissions, budget);
             case "COMMAND" -> {
@@ -79,12 +81,13 @@ public record ServerCalls(SubscriptionCounts counts, Supplier<ClusterMap> map, S
         };
     }
 
-    /** This many have every write of the connection before the script's reply is sent. */
+    /** This many have every write of the connection before the script's reply is sent, unless a database is relaxed. */
     private Reply followers(Arguments command) throws CommandException {
         for (int index = 1; index < command.count(); index++) {
             command.integer(index);
         }
-        return new Reply.Int(Math.max(0, map.get().writeQuorum() - 1));
+        return new Reply.Int(
+                config.get().hasRelaxed() ? 0 : Math.max(0, map.get().writeQuorum() - 1));
     }
 
     private Reply pubSub(Arguments command, Permissions permissions, Budget budget) throws CommandException {

@@ -44,8 +44,8 @@ final class SocketWriter {
     }
 
     /** See {@link ReplyBuffer#add}. */
-    void add(Reply reply, int version, long memoryBytes, int receivers) {
-        buffer.add(reply, version, memoryBytes, receivers);
+    void add(Reply reply, int version, long memoryBytes, int receivers, long followingBytes) {
+        buffer.add(reply, version, memoryBytes, receivers, followingBytes);
         deliveries.buffered(reply);
         scheduleFlush();
     }

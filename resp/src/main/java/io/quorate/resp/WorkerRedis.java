@@ -92,7 +92,7 @@ public final class WorkerRedis {
                         step -> schedule(0, step)),
                 new CommandPermits(limits.commands(), connections::size, step -> schedule(0, step), this::schedule),
                 new Redelivery(service, settings, System::nanoTime),
-                new Pipeline.Shared(this::schedule, settings.commitDelayMillis(), meter),
+                new Pipeline.Shared(this::schedule, meter),
                 ByteBuffer.allocate(RedisConnection.INPUT_BYTES));
         shared.redelivery().whenActive(this::scheduleSweep);
         settings.discovery().offsets.serve(service::logEnds);

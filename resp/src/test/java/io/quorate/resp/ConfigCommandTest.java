@@ -2,6 +2,7 @@ package io.quorate.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
@@ -32,7 +33,6 @@ class ConfigCommandTest {
                 plain.port(),
                 plain.requestTimeoutMillis(),
                 plain.commandTimeoutMillis(),
-                plain.commitDelayMillis(),
                 plain.maxValueBytes(),
                 plain.strictMultikey(),
                 () -> config,
@@ -123,6 +123,19 @@ class ConfigCommandTest {
                 .isEqualTo("*10 $11 appendfsync $8 everysec $10 appendonly $2 no"
                         + " $25 auto-aof-rewrite-min-size $4 1024 $2 hz $2 50 $4 save $0");
         assertThat(connection.call("CONFIG REWRITE")).isEqualTo("+OK");
+    }
+
+    @Test
+    void aRelaxedDatabaseDoesNotClaimToSyncEveryWrite() {
+        config = config.withDurability(new Database(1), Optional.of(Durability.RELAXED));
+        assertThat(connection.call("CONFIG SET appendfsync always")).isEqualTo("+OK");
+        assertThat(connection.call("INFO persistence")).contains("durability:durable", "relaxed_databases:1");
+
+        connection.call("SELECT 1");
+
+        assertThat(connection.call("CONFIG GET appendfsync")).endsWith("everysec");
+        assertThat(connection.call("CONFIG SET appendfsync always")).contains("the selected database is relaxed");
+        assertThat(connection.call("INFO persistence")).contains("durability:relaxed");
     }
 
     @Test

@@ -208,7 +208,7 @@ class DeliveriesTest {
 
     private static Call call(String line) {
         FakeConnection connection = new FakeConnection(new FakeKeyspace());
-        var shared = new PartitionQueues.Shared((_, step) -> step.run(), 0);
+        var shared = new PartitionQueues.Shared((_, step) -> step.run());
         var memory = FakeConnection.SETTINGS.memory().open(connection);
         var mode = new Call.Mode(
                 new Database(9), Caller.ANONYMOUS, Call.Kind.WRITE, List.of(), false, Call.NEVER_CANCELLED);

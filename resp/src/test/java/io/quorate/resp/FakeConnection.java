@@ -102,10 +102,9 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 port,
                 2_000,
                 30_000,
-                0,
                 1 << 20,
                 strictMultikey,
-                () -> new RedisConfig(false, 0, false, allowFlush, List.of()),
+                () -> RedisConfig.NONE.with(Optional.empty(), Optional.empty(), Optional.of(allowFlush)),
                 60,
                 redeliver,
                 memory,
@@ -145,7 +144,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
         pipeline = new Pipeline(
                 RedisLimits.DEFAULT,
                 client,
-                new Pipeline.Shared((_, step) -> step.run(), 0, (family, outcome, nanos) -> {
+                new Pipeline.Shared((_, step) -> step.run(), (family, outcome, nanos) -> {
                     metered.add(family + " " + outcome);
                     lastMeteredNanos = nanos;
                 }),

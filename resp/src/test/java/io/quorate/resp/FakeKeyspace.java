@@ -249,7 +249,8 @@ final class FakeKeyspace implements WorkerService {
         AtomicBoolean isUnblocked = new AtomicBoolean();
         return _ -> {
             if (!isUnblocked.getAndSet(true)) {
-                callback.accept(new RedisOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false, WAITED_NANOS));
+                callback.accept(
+                        new RedisOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false).waited(WAITED_NANOS));
             }
         };
     }

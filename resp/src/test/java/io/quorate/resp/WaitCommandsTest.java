@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Revision;
+import io.quorate.api.WriteRequest;
 import io.quorate.core.key.Database;
+import io.quorate.core.redis.RedisOutcome;
+import io.quorate.core.redis.Reply;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +41,17 @@ class WaitCommandsTest {
         assertThat(connection.call("WAITAOF 1 2 0")).isEqualTo("*2 :1 :2");
         cluster.nextWrites.add(new Outcome.Applied(new Revision(3, 9), false, 1, 3, 1, Optional.empty()));
         assertThat(connection.call("WAIT 0 0")).isEqualTo(":0");
+    }
+
+    /** The keyspace commits in term 3. */
+    @ParameterizedTest
+    @CsvSource({"3, *2 :1 :1", "2, *2 :0 :0"})
+    void aRelaxedWriteIsConfirmedOnlyByACommitOfItsOwnLeader(long term, String reply) {
+        cluster.nextRuns.add(new RedisOutcome.Done(List.of(Reply.OK), 2, 0, false, term, 0));
+        connection.call("SET a v");
+
+        assertThat(connection.call("WAITAOF 1 0 0")).isEqualTo(reply);
+        assertThat(cluster.writes).extracting(WriteRequest::acks).containsExactly(2);
     }
 
     @Test

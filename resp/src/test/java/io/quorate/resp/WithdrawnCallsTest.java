@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two connections whose calls share a batch, and of which the second closes. */
 class WithdrawnCallsTest {
     private final Deque<Runnable> flushes = new ArrayDeque<>();
-    private final PartitionQueues.Shared shared = new PartitionQueues.Shared((_, step) -> flushes.add(step), 0);
+    private final PartitionQueues.Shared shared = new PartitionQueues.Shared((_, step) -> flushes.add(step));
     private final List<RedisBatch> batches = new ArrayList<>();
     private final Deque<WorkerService.Withdrawable<RedisOutcome>> callbacks = new ArrayDeque<>();
     private final Connection staying = new Connection();

@@ -175,6 +175,8 @@ final class Simulation implements Observer {
         SettingsCheck settings = new SettingsCheck(cluster, seed);
         settings.tolerateOneFault();
         settings.await();
+        clients.relaxed.checkOnePowerFailure();
+        settings.await();
         new LastingFault(cluster, clients).check();
         settings.change();
         settings.await();

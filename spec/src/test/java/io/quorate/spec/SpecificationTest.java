@@ -150,7 +150,7 @@ class SpecificationTest {
         assertThat(Model.all(directory))
                 .filteredOn(model -> !before.contains(model.fingerprint()))
                 .extracting(Model::module)
-                .containsOnly("Replication", "Healing", "Restores");
+                .containsOnly("Replication", "Healing", "Restores", "Relaxed");
     }
 
     @Test

@@ -115,9 +115,14 @@ record Torture(RunPlan plan, TortureEnvironment environment, Violations violatio
     private void start(TorturedCluster cluster) {
         events.accept("starting " + cluster.nodes().size() + " processes, seed " + plan.seed);
         cluster.startAll();
-        cluster.awaitHealthy(START_TIMEOUT).ifPresent(problem -> {
-            throw new IllegalStateException("The cluster is not ready after %d s (%s). See the logs in %s."
-                    .formatted(START_TIMEOUT.toSeconds(), problem, plan.directory()));
-        });
+        cluster.awaitHealthy(START_TIMEOUT)
+                .or(() -> cluster.relax(RunPlan.RELAXED_DATABASE, START_TIMEOUT))
+                .or(() -> plan.plants.contains(RunPlan.Plant.EARLY_REPLY)
+                        ? cluster.relax(RunPlan.DURABLE_NEIGHBOR, START_TIMEOUT)
+                        : Optional.empty())
+                .ifPresent(problem -> {
+                    throw new IllegalStateException("The cluster is not ready after %d s (%s). See the logs in %s."
+                            .formatted(START_TIMEOUT.toSeconds(), problem, plan.directory()));
+                });
     }
 }

@@ -21,7 +21,9 @@ public final class Quorate {
     /** Short-lived processes gain nothing from the optimizing compiler. */
     static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
 
-    private static final long TIMEOUT_SECONDS = 90;
+    /** The AOT training run is the longest command. */
+    private static final long TIMEOUT_SECONDS = 150;
+
     private static final Path DIST =
             Path.of(Objects.requireNonNull(System.getProperty("quorate.dist"), "quorate.dist is not set"));
 

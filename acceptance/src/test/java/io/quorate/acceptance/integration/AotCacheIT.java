@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.Prerequisites;
 import io.quorate.acceptance.cluster.Quorate;
+import io.quorate.acceptance.harness.RedisConnection;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The training run, and the workers that compile ahead with its cache (ADR 94). */
+/** The training run, and the nodes that compile ahead with its cache (ADR 94). */
 @Tag("extended")
 class AotCacheIT {
     private static final String NO_CACHE = "No usable AOT cache";
@@ -43,6 +44,29 @@ class AotCacheIT {
             Programs.eventually(() -> assertThat(compiledClasses(programs.directory))
                     .as(programs.printed("server"))
                     .contains("CommandDispatcher", "RedisBatchLog", "Interpreter"));
+        }
+    }
+
+    @Test
+    void aNodeWarmsUpWithoutATraceInItsDataOrStatistics() throws IOException {
+        int port = PortBlock.free();
+        try (Programs programs = new Programs()) {
+            programs.start(
+                    "server",
+                    Map.of("QUORATE_JAVA_OPTS", "-Xlog:class+init=info:file=init.log"),
+                    Programs.words(
+                            "quorate serve --data-dir data --port %d --redis-port %d".formatted(port, port + 2)));
+
+            // The samples of JSON come last in a pass, and link pattern switches.
+            Programs.eventually(() -> assertThat(Files.readString(programs.directory.resolve("init.log")))
+                    .containsPattern("redis/json/.* by thread \"warm-up\""));
+
+            try (RedisConnection connection = new RedisConnection(port + 2)) {
+                assertThat(connection.call("INFO", "everything"))
+                        .contains("keyspace_hits:0\r", "keyspace_misses:0\r", "number_of_cached_scripts:0\r")
+                        .doesNotContain("cmdstat_hset", ":keys=");
+            }
+            assertThat(programs.printed("server")).doesNotContain("WARN");
         }
     }
 

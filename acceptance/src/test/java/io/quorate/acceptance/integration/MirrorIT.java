@@ -114,8 +114,9 @@ class MirrorIT {
         Bytes key = Bytes.utf8("queue");
         String oneWay = bothWays.replace("--both-ways", "--prefix queue --state one-way");
         Process running = programs.start("one-way", Map.of(), Programs.words(oneWay));
-        for (String version : List.of("first", "second")) {
-            List<Element> list = Collections.nCopies(600, Element.of(Element.Kind.VALUE, Bytes.utf8(version)));
+        // The first two are copied with a batch of keys, and the others alone.
+        for (int length : List.of(3, 4, 600, 601)) {
+            List<Element> list = Collections.nCopies(length, Element.of(Element.Kind.VALUE, Bytes.utf8("v" + length)));
             a.putCollection(key, list, Condition.ALWAYS, Lifetime.FOREVER);
             Programs.eventually(() -> assertThat(b.elements(key, Optional.empty(), 1_000))
                     .isInstanceOfSatisfying(

@@ -44,9 +44,9 @@ class LargestValuesIT {
             assertThat(redis.hset(job, job, content)).isOne();
 
             String export = directory.resolve("export.jsonl").toString();
-            quorate(cluster, "export", export);
+            quorate(cluster, "-Xmx800m", "export", export);
             assertThat(redis.hdel(job, job)).isOne();
-            quorate(cluster, "import", export);
+            quorate(cluster, "-Xmx1200m", "import", export);
             assertThat(Arrays.mismatch(redis.hget(job, job), content)).isEqualTo(-1);
 
             Value value = Value.raw(Bytes.wrap(content), "image/x");
@@ -57,10 +57,9 @@ class LargestValuesIT {
         }
     }
 
-    private static void quorate(ClusterUnderTest cluster, String command, String file) {
+    private static void quorate(ClusterUnderTest cluster, String heap, String command, String file) {
         Quorate.Ended ended = Quorate.run(
-                Map.of("QUORATE_JAVA_OPTS", "-Xmx1200m"),
-                List.of(command, file, "--controller", cluster.address("c1")));
+                Map.of("QUORATE_JAVA_OPTS", heap), List.of(command, file, "--controller", cluster.address("c1")));
         assertThat(ended.exitCode()).as(ended.output()).isZero();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.acceptance.serve;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -63,6 +64,38 @@ class LoadingIT {
             assertThat(first).as("the first client waits").contains("1001");
             assertThat(call(node, "LRANGE jobs 0 -1")).isEqualTo("*1\r\n$7\r\nwaiting\r\n");
         }
+    }
+
+    @Test
+    void aSnapshotIsLoadedAgainAfterAKillAndReachesTheNodesThatJoinLater() throws Exception {
+        Path directory = Quorate.freshDirectory("bulk");
+        Path file = Files.writeString(directory.resolve("appendonly.aof"), snapshot("first") + HOLD, ISO_8859_1);
+        int port = PortBlock.free();
+        try (ServedNode node =
+                new ServedNode(port, directory, List.of("serve", "--port=" + port, "--data-dir=" + directory))) {
+            node.process().await(TIMEOUT, () -> node.output().contains("Loading " + file));
+            await().atMost(TIMEOUT).until(() -> request(port + 1, "GET /counts").contains("\"keys\":2,"));
+            node.kill();
+
+            Files.writeString(file, snapshot("second"), ISO_8859_1);
+            assertThat(call(node.restart().awaitReady(), "EXISTS first second")).isEqualTo(":1\r\n");
+            assertThat(call(node, "INCR count")).isEqualTo(":8\r\n");
+            // The log still has its first entries, but never had the keys.
+            node.kill();
+            node.restart().awaitReady();
+            try (ServedNode joiner =
+                    ServedNode.serve("--join=" + node.address()).awaitReady()) {
+                await().atMost(TIMEOUT)
+                        .until(() -> request(joiner.port() + 1, "GET /kv/second?db=0&consistency=local")
+                                .contains("loaded"));
+                assertThat(call(joiner, "INCR count")).isEqualTo(":9\r\n");
+            }
+        }
+    }
+
+    /** A snapshot without a checksum that has this key, and a counter. */
+    private static String snapshot(String key) {
+        return "REDIS0009\0" + (char) key.length() + key + "\6loaded\0\5count\0017\u00ff" + "\0".repeat(8);
     }
 
     private void assertClosed(ServedNode node) throws Exception {

@@ -38,6 +38,20 @@ class ServeIT {
         }
     }
 
+    @Test
+    @Tag("extended")
+    void theRecordCacheMayTakeAThirdOfTheMemoryUnlessTheHeapIsSized() {
+        assertThat(recordCacheLimit("-XX:MaxRAM=1200m")).isBetween(400L << 20, 720L << 20);
+        assertThat(recordCacheLimit("-XX:MaxRAM=1200m -Xmx480m")).isLessThanOrEqualTo(24L << 20);
+    }
+
+    private static long recordCacheLimit(String options) {
+        try (ServedNode node = ServedNode.serve(Map.of("QUORATE_JAVA_OPTS", options));
+                Jedis redis = node.awaitReady().redis()) {
+            return Long.parseLong(redis.info("stats").replaceFirst("(?s).*record_cache_limit_bytes:(\\d+).*", "$1"));
+        }
+    }
+
     /** The values exceed the heap. Each pipeline asks for all of them, after a restart has emptied the caches. */
     @Test
     @Tag("extended")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.acceptance.cluster.NetworkLock;
 import io.quorate.acceptance.cluster.PortBlock;
 import io.quorate.acceptance.cluster.Prerequisites;
+import io.quorate.acceptance.harness.SystemCommand;
 import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.platform.failure.ExitCode;
 import java.io.IOException;
@@ -36,10 +37,36 @@ class TortureIT {
     @Test
     void no_write_is_lost_when_nodes_recover_from_their_disks() throws IOException {
         Path directory = CLUSTERS.resolve("torture-recovery");
-        runWithoutViolations(directory, "--minutes=0.1", "--clients=8", "--faults=kill-all,old-disk,restart");
+        Prerequisites.require(
+                SystemCommand.isRoot() && SystemCommand.find("strace").isPresent(), "Needs root and strace.");
+        String printed = runWithoutViolations(
+                directory,
+                "--minutes=0.1",
+                "--clients=8",
+                "--faults=kill-all,power-loss,power-loss-all,old-disk,restart");
+
+        assertThat(printed).containsPattern("relaxed .* [1-9]\\d* lost with the power");
 
         assertThat(report(directory).path("faults").propertyNames())
-                .containsExactlyInAnyOrder("kill-all", "old-disk", "restart");
+                .containsExactlyInAnyOrder("kill-all", "power-loss", "power-loss-all", "old-disk", "restart");
+    }
+
+    @Test
+    void an_injected_bug_of_each_durability_is_found() throws IOException {
+        Prerequisites.require(
+                SystemCommand.isRoot() && SystemCommand.find("strace").isPresent(), "Needs root and strace.");
+
+        Ended ended = run(
+                CLUSTERS.resolve("torture-bugs"),
+                "--minutes=0",
+                "--clients=1",
+                "--faults=kill-all",
+                "--plant=early-reply,volatile-records");
+
+        assertThat(ended.exitCode()).as(ended.printed()).isEqualTo(ExitCode.VIOLATION);
+        assertThat(ended.printed())
+                .containsPattern("the durable database \\d+ has lost [1-9]")
+                .containsPattern("the relaxed database 4 has lost [1-9]");
     }
 
     @Test
@@ -80,13 +107,17 @@ class TortureIT {
 
     /** Logs and returns the output, which lists the injected and the unsupported faults. */
     private static String runWithoutViolations(Path directory, String... options) throws IOException {
-        Files.createDirectories(CLUSTERS);
-        List<String> words = new ArrayList<>(List.of(options));
-        words.addAll(List.of("--seed=" + SEED, "--data=" + directory, "--port=" + PortBlock.free()));
-        Ended ended = torture(words.toArray(String[]::new));
+        Ended ended = run(directory, options);
         assertThat(ended.exitCode()).as(ended.printed()).isZero();
         LOG.warn("{}", ended.printed());
         return ended.printed();
+    }
+
+    private static Ended run(Path directory, String... options) throws IOException {
+        Files.createDirectories(CLUSTERS);
+        List<String> words = new ArrayList<>(List.of(options));
+        words.addAll(List.of("--seed=" + SEED, "--data=" + directory, "--port=" + PortBlock.free()));
+        return torture(words.toArray(String[]::new));
     }
 
     private static JsonNode report(Path directory) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,54 +34,91 @@ public final class ElementJson {
             "length",
             "offset");
     private static final String ESCAPED = "\"\\\n\r\t";
+    private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9]\\d*)");
     private static final List<Kind> KINDS = List.of(Kind.values());
+    private static final int SPARE_CHARS = 64;
+
+    /** The bytes that are encoded at a time. A multiple of three needs no padding. */
+    private static final int BASE64_BYTES = 3 << 14;
 
     private ElementJson() {}
 
     /** Returns the elements as a JSON array on one line. */
     public static String write(List<Element> elements) {
-        StringJoiner array = new StringJoiner(",", "[", "]");
-        elements.forEach(element -> array.add(write(element)));
-        return array.toString();
+        StringBuilder json = new StringBuilder();
+        write(elements, json);
+        return json.toString();
     }
 
     /** Returns the element as a JSON object on one line. */
     public static String write(Element element) {
-        StringJoiner object = new StringJoiner(",", "{", "}");
+        StringBuilder json = new StringBuilder();
+        write(element, json);
+        return json.toString();
+    }
+
+    private static void write(List<Element> elements, StringBuilder json) {
+        // With its final size, the builder does not copy a large element to grow.
+        long bytes = json.length() + elements.stream().mapToLong(Element::bytes).sum() * 4 / 3 + SPARE_CHARS;
+        json.ensureCapacity((int) Math.min(bytes, Integer.MAX_VALUE / 2));
+        json.append('[');
+        for (int index = 0; index < elements.size(); index++) {
+            write(elements.get(index), index == 0 ? json : json.append(','));
+        }
+        json.append(']');
+    }
+
+    private static void write(Element element, StringBuilder json) {
         List<Bytes> parts = element.parts();
-        element.kind().names().forEach(name -> object.add(member(name, element.part(name))));
+        List<String> names = element.kind().names();
+        for (int index = 0; index < names.size(); index++) {
+            member(names.get(index), parts.get(index), json.append(index == 0 ? '{' : ','));
+        }
         if (element.kind() == Kind.ENTRY) {
             List<Element> fields = new ArrayList<>();
             for (int index = 1; index < parts.size(); index += 2) {
                 fields.add(new Element(Kind.FIELD, parts.subList(index, index + 2)));
             }
-            object.add("\"" + FIELDS + "\":" + write(fields));
+            write(fields, json.append(",\"" + FIELDS + "\":"));
         }
-        return object.toString();
+        json.append('}');
     }
 
-    private static String member(String name, Bytes part) {
-        Optional<String> text = Optional.of(part)
-                .filter(all -> all.length() <= Limits.MAX_LARGE_VALUE_BYTES)
-                .flatMap(Bytes::asUtf8)
-                .filter(all -> all.chars().allMatch(c -> c >= ' ' || ESCAPED.indexOf(c) >= 0));
-        if (text.isEmpty()) {
-            return "\"" + name + BASE64 + "\":\"" + Base64.getEncoder().encodeToString(part.toArray()) + "\"";
+    private static void member(String name, Bytes part, StringBuilder json) {
+        String text =
+                part.length() <= Limits.MAX_LARGE_VALUE_BYTES ? part.asUtf8().orElse(null) : null;
+        json.append('"').append(name);
+        if (text != null && INTEGERS.contains(name) && INTEGER.matcher(text).matches()) {
+            json.append("\":").append(text);
+        } else if (text == null || !appendText(text, json)) {
+            json.append(BASE64 + "\":\"");
+            for (int from = 0; from < part.length(); from += BASE64_BYTES) {
+                Bytes some = part.view(from, Math.min(part.length(), from + BASE64_BYTES));
+                json.append(Base64.getEncoder().encodeToString(some.toArray()));
+            }
+            json.append('"');
         }
-        if (INTEGERS.contains(name) && text.get().matches("-?(0|[1-9]\\d*)")) {
-            return "\"" + name + "\":" + text.get();
-        }
-        StringBuilder member = new StringBuilder("\"" + name + "\":\"");
-        for (int index = 0; index < text.get().length(); index++) {
-            char next = text.get().charAt(index);
-            int escape = ESCAPED.indexOf(next);
-            if (escape < 0) {
-                member.append(next);
-            } else {
-                member.append('\\').append("\"\\nrt".charAt(escape));
+    }
+
+    /** Appends the end of a name and a string. Appends nothing and returns false if the text is not plain. */
+    private static boolean appendText(String text, StringBuilder json) {
+        int start = json.length();
+        json.append("\":\"");
+        int copied = 0;
+        for (int index = 0; index < text.length(); index++) {
+            char next = text.charAt(index);
+            if (next < ' ' || next == '"' || next == '\\') {
+                int escape = ESCAPED.indexOf(next);
+                if (escape < 0) {
+                    json.setLength(start);
+                    return false;
+                }
+                json.append(text, copied, index).append('\\').append("\"\\nrt".charAt(escape));
+                copied = index + 1;
             }
         }
-        return member.append('"').toString();
+        json.append(text.substring(copied)).append('"');
+        return true;
     }
 
     /**
@@ -107,9 +144,7 @@ public final class ElementJson {
     private static Element element(@Nullable Object parsed) {
         Map<?, ?> object = parsed instanceof Map<?, ?> members ? members : Map.of();
         for (Kind kind : KINDS) {
-            if (object.size() == kind.names().size() + (kind == Kind.ENTRY ? 1 : 0)
-                    && kind.names().stream()
-                            .allMatch(name -> object.containsKey(name) || object.containsKey(name + BASE64))) {
+            if (object.size() == kind.names().size() + (kind == Kind.ENTRY ? 1 : 0) && hasAll(object, kind.names())) {
                 List<Bytes> parts = new ArrayList<>();
                 kind.names().forEach(name -> parts.add(part(object, name)));
                 for (Element field : kind == Kind.ENTRY ? elements(object.get(FIELDS)) : List.<Element>of()) {
@@ -124,10 +159,23 @@ public final class ElementJson {
         throw new IllegalArgumentException();
     }
 
+    private static boolean hasAll(Map<?, ?> object, List<String> names) {
+        for (String name : names) {
+            if (!object.containsKey(name) && !object.containsKey(name + BASE64)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static Bytes part(Map<?, ?> object, String name) {
         Object part = object.get(name);
-        if (part instanceof String text && StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            return Bytes.utf8(text);
+        if (part instanceof String text) {
+            byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+            // A lone surrogate does not survive the encoding.
+            if (text.equals(new String(encoded, StandardCharsets.UTF_8))) {
+                return Bytes.wrap(encoded);
+            }
         }
         if (part instanceof Number number && (INTEGERS.contains(name) || name.equals("score"))) {
             return Bytes.utf8(number.toString());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.Element;
 import io.quorate.api.Element.Kind;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,14 @@ class ElementJsonTest {
         assertThat(ElementJson.write(List.of(ENTRY, GROUP)))
                 .isEqualTo("[{\"id\":\"1-2\",\"fields\":[{\"field\":\"é\\\"\\\\\\n\",\"valueBase64\":\"AA==\"}]},"
                         + "{\"group\":\"7\",\"lastDeliveredId\":\"1-2\",\"entriesRead\":-1}]");
+    }
+
+    @Test
+    void aLargePartWithOneControlCharacterIsOneBase64String() {
+        Bytes part = Bytes.utf8("\"text\"".repeat(20_000) + "\0");
+
+        assertThat(ElementJson.write(Element.of(Kind.MEMBER, part)))
+                .isEqualTo("{\"memberBase64\":\"" + Base64.getEncoder().encodeToString(part.toArray()) + "\"}");
     }
 
     @Test

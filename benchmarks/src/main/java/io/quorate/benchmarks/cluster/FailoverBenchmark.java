@@ -28,7 +28,7 @@ public final class FailoverBenchmark {
     /** Coprime with the number of partitions, so that every partition is visited. */
     private static final int STEP = 11;
 
-    private static final Timing LONG = new Timing(Duration.ZERO, Duration.ofHours(1), 0);
+    private static final Timing LONG = new Timing(Duration.ZERO, Duration.ofHours(1));
     private static final int MAX_RECONNECTS = 10_000;
     private static final long RECONNECT_PAUSE_MILLIS = 20;
 

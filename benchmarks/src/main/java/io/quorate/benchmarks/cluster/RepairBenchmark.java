@@ -22,8 +22,8 @@ public final class RepairBenchmark {
     /** The worker that is lost. It has no clients. */
     private static final String LAST = "w" + WORKERS;
 
-    private static final Timing BASELINE = new Timing(Duration.ofSeconds(10), Duration.ofSeconds(10), 0);
-    private static final Timing UNTIL_REPAIRED = new Timing(Duration.ZERO, ClusterOperator.TIMEOUT, 0);
+    private static final Timing BASELINE = new Timing(Duration.ofSeconds(10), Duration.ofSeconds(10));
+    private static final Timing UNTIL_REPAIRED = new Timing(Duration.ZERO, ClusterOperator.TIMEOUT);
 
     private RepairBenchmark() {}
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 /** Measures three worker processes with many keys, or with many partitions. */
 public final class SizeBenchmark {
     private static final int WORKERS = 3;
-    private static final Timing TIMING = new Timing(Duration.ofSeconds(5), Duration.ofSeconds(10), 0);
+    private static final Timing TIMING = new Timing(Duration.ofSeconds(5), Duration.ofSeconds(10));
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     /**

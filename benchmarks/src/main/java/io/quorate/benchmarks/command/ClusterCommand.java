@@ -3,6 +3,7 @@ package io.quorate.benchmarks.command;
 import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.benchmarks.stores.Machine;
+import io.quorate.benchmarks.stores.SyncLatency;
 import io.quorate.benchmarks.stores.Workspace;
 import io.quorate.benchmarks.wire.Content;
 import java.io.IOException;
@@ -14,8 +15,6 @@ import picocli.CommandLine.Option;
 /** A subcommand that starts its own clusters in a temporary directory. */
 abstract class ClusterCommand extends ToolCommand {
     static final int VALUE_BYTES = 100;
-    private static final int LARGE_VALUE_BYTES = 4 << 10;
-    static final int MAX_FILL_MEBI = 100 << 10;
 
     @Option(
             names = "--data",
@@ -25,12 +24,11 @@ abstract class ClusterCommand extends ToolCommand {
     private @Nullable Path parent;
 
     Workspace workspace(int keys, int valueBytes) {
-        return new Workspace(Unchecked.io(this::createDirectory), new Content(valueBytes), keys);
+        return workspace(keys, valueBytes, SyncLatency.NONE);
     }
 
-    /** Returns a workspace with this many MiB of large values. */
-    Workspace largeWorkspace(int mebibytes) {
-        return workspace(mebibytes * ((1 << 20) / LARGE_VALUE_BYTES), LARGE_VALUE_BYTES);
+    Workspace workspace(int keys, int valueBytes, SyncLatency latency) {
+        return new Workspace(Unchecked.io(this::createDirectory), new Content(valueBytes), keys, latency);
     }
 
     void progress(String line) {

@@ -6,15 +6,18 @@ import io.quorate.benchmarks.stores.RedisStore;
 import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.benchmarks.sweep.FirstCall;
 import io.quorate.benchmarks.sweep.Row;
-import io.quorate.benchmarks.sweep.Sample;
-import io.quorate.benchmarks.sweep.Shape;
 import io.quorate.benchmarks.sweep.Sweep;
 import io.quorate.benchmarks.wire.Wait;
+import io.quorate.node.training.Sample;
+import io.quorate.node.training.Shape;
 import io.quorate.platform.failure.ExitCode;
+import io.quorate.platform.threads.Pause;
 import io.quorate.platform.tls.InvalidCertificateException;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Option;
         name = "commands",
         description = {
             "Runs every Redis command on 'quorate serve' and on Valkey, which both sync every write.",
-            "Reports the ratios of their times, the worst first."
+            "Reports the times of their first calls, and then of warm ones, the worst first."
         })
 public final class CommandsCommand extends ClusterCommand {
     private static final String CONNECT = "CONNECT";
@@ -60,6 +63,9 @@ public final class CommandsCommand extends ClusterCommand {
     @Option(names = "--warm-ups", paramLabel = "N", description = "Unreported passes.")
     private int warmUps = 6;
 
+    @Option(names = "--first-calls", description = "Times only the first calls.")
+    private boolean onlyFirst;
+
     @Override
     public Integer call() throws IOException, GeneralSecurityException, InvalidCertificateException {
         List<String> wanted =
@@ -81,21 +87,33 @@ public final class CommandsCommand extends ClusterCommand {
         requireAtLeast("--warm-ups", warmUps, 0);
         List<Row> rows = new ArrayList<>();
         List<String> failures = samples.isEmpty() ? List.of() : sweep(samples, rows);
-        if (wanted.isEmpty() || wanted.contains(CONNECT)) {
+        if (wanted.isEmpty() ? !onlyFirst : wanted.contains(CONNECT)) {
             rows.addAll(connect());
         }
-        output.event("report", "\n" + Row.report(rows));
+        if (!rows.isEmpty()) {
+            output.event("report", "\n" + Row.report(rows));
+        }
         failures.forEach(failure -> progress("Failed: " + failure));
         return failures.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    /** Adds the rows, and returns the calls that have failed. */
+    /** Reports the first calls, adds the warm rows, and returns the calls that have failed. */
     private List<String> sweep(List<Sample> samples, List<Row> rows) throws IOException {
+        long startNanos = System.nanoTime();
         try (Workspace workspace = workspace(1, VALUE_BYTES);
                 Store quorate = ServeStore.start(workspace, nodes);
                 Store valkey = RedisStore.start(workspace, nodes - 1, Wait.NOTHING);
                 Sweep sweep = new Sweep(quorate.address(1), valkey.address(1), size, calls)) {
             progress(quorate.version() + "; " + valkey.version() + "; " + Machine.text(workspace.directory()));
+            Pause.millis(Math.max(
+                    0,
+                    FirstCall.DELAY.minusNanos(System.nanoTime() - startNanos).toMillis()));
+            progress("The first calls begin %d s after the start"
+                    .formatted(Duration.ofNanos(System.nanoTime() - startNanos).toSeconds()));
+            output.event("report", "\n" + FirstCall.report(sweep.firstCalls(samples)));
+            if (onlyFirst) {
+                return sweep.failures();
+            }
             for (int pass = 0; pass < warmUps; pass++) {
                 sweep.run(samples, shapes, 1, _ -> {});
                 progress("Warmed up");

@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.command;
 
 import io.quorate.benchmarks.load.LargeOperation;
-import io.quorate.benchmarks.load.ShortCommands;
 import io.quorate.benchmarks.report.LargeReport;
 import io.quorate.benchmarks.stores.LargeBenchmark;
 import io.quorate.benchmarks.stores.Machine;
@@ -65,7 +64,7 @@ public final class LargeCommand extends ClusterCommand {
                 cache != Cache.cached);
         LargeReport report = new LargeReport();
         List<String> failures;
-        try (Workspace workspace = workspace(ShortCommands.KEYS, VALUE_BYTES)) {
+        try (Workspace workspace = workspace(1, VALUE_BYTES)) {
             progress(Machine.text(workspace.directory()));
             failures = new LargeBenchmark(workspace, plan, this::progress, sample -> {
                         report.add(sample);

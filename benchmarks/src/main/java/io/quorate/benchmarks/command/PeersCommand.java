@@ -1,18 +1,24 @@
 package io.quorate.benchmarks.command;
 
+import io.quorate.api.Limits;
+import io.quorate.benchmarks.cluster.DiskUsage;
 import io.quorate.benchmarks.report.PeersReport;
 import io.quorate.benchmarks.stores.Machine;
 import io.quorate.benchmarks.stores.PeersBenchmark;
 import io.quorate.benchmarks.stores.PeersWorkload;
-import io.quorate.benchmarks.stores.Reference;
+import io.quorate.benchmarks.stores.Setup;
+import io.quorate.benchmarks.stores.SyncLatency;
 import io.quorate.benchmarks.stores.Workspace;
+import io.quorate.benchmarks.wire.Content;
 import io.quorate.platform.failure.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
@@ -21,30 +27,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "peers",
         description = {
-            "Puts the same loads on Quorate, on Valkey or Redis and on etcd in turn, and reports the ratios.",
+            "Puts the same loads on 'quorate serve', on Valkey or Redis and on etcd in turn, and reports the ratios.",
             "This needs an otherwise idle machine. BullMQ needs Node.js and npm."
         })
-public final class PeersCommand extends ClusterCommand {
-    private static final int SHORT_COUNT = 5_000;
-
-    @Option(names = "--rounds", paramLabel = "N", description = "The number of rounds.")
-    private int rounds = 3;
-
-    @Option(names = "--seconds", paramLabel = "S", description = "Seconds to measure each workload in each round.")
-    private int seconds = 3;
-
-    @Option(
-            names = "--warm-up",
-            paramLabel = "S",
-            description = "Seconds for which each build runs each workload before the first round. After its startup,"
-                    + " it also receives writes for twice as long.")
-    private int warmUp = 10;
-
+public final class PeersCommand extends ComparisonCommand {
     @Option(names = "--keys", paramLabel = "N", description = "The number of keys.")
     private int keys = 100_000;
 
-    @Option(names = "--short", description = "Only checks that the workloads run. Overrides the counts and durations.")
-    private boolean shortRun;
+    @Option(names = "--value-bytes", paramLabel = "N", description = "The size of a value or a document.")
+    private int valueBytes = VALUE_BYTES;
 
     @Option(
             names = "--only",
@@ -59,8 +50,16 @@ public final class PeersCommand extends ClusterCommand {
             paramLabel = "NAME,…",
             split = ",",
             showDefaultValue = Visibility.NEVER,
-            description = "What to compare with, from ${COMPLETION-CANDIDATES}. Default: all, or none with --baseline.")
-    private List<Reference> references = new ArrayList<>();
+            description = "The stores, from ${COMPLETION-CANDIDATES}. Default: those of each workload, or durable with"
+                    + " --baseline.")
+    private List<Setup> setups = List.of();
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Default: 1 for set-1, zadd-64x16 and JSON, and otherwise 3.",
+            showDefaultValue = Visibility.NEVER)
+    private @Nullable Integer nodes;
 
     @Option(
             names = "--baseline",
@@ -69,40 +68,41 @@ public final class PeersCommand extends ClusterCommand {
             description = "An earlier build to compare with: a directory that contains bin/quorate. May be repeated.")
     private List<Path> baselines = new ArrayList<>();
 
+    public PeersCommand() {
+        super(3, 3, 20);
+    }
+
     @Override
     public Integer call() {
-        if (shortRun) {
-            rounds = 1;
-            seconds = 1;
-            warmUp = 1;
-            keys = SHORT_COUNT;
-        }
-        requireAtLeast("--rounds", rounds, 1);
-        requireAtLeast("--seconds", seconds, 1);
-        requireAtLeast("--warm-up", warmUp, 1);
+        SyncLatency latency = checkOptions();
         requireAtLeast("--keys", keys, 1);
+        requireBetween("--value-bytes", valueBytes, Content.STAMP_BYTES, Limits.MAX_VALUE_BYTES);
+        requireBetween("--nodes", Objects.requireNonNullElse(nodes, 1), 1, MAX_NODES);
         PeersBenchmark.Plan plan = new PeersBenchmark.Plan(
                 baselines.stream()
                         .map(baseline -> launcher("--baseline", baseline))
                         .toList(),
-                references.isEmpty() && baselines.isEmpty() ? EnumSet.allOf(Reference.class) : Set.copyOf(references),
+                setups.isEmpty() && !baselines.isEmpty()
+                        ? List.of(Setup.DURABLE)
+                        : setups.stream().distinct().toList(),
                 rounds,
                 Duration.ofSeconds(seconds),
                 Duration.ofSeconds(warmUp));
         List<PeersReport.Sample> samples = new ArrayList<>();
-        try (Workspace workspace = workspace(keys, VALUE_BYTES)) {
-            PeersBenchmark benchmark = new PeersBenchmark(workspace, plan, this::progress, sample -> {
-                output.print(sample.text(), sample);
-                samples.add(sample);
-            });
-            List<String> versions = benchmark.run(EnumSet.copyOf(only));
-            output.event("report", new PeersReport(description(workspace.directory(), versions), samples).text());
-            return ExitCode.OK;
-        }
-    }
-
-    private String description(Path directory, List<String> versions) {
-        return "Measured with `./quorate bench peers --rounds %d --seconds %d --warm-up %d --keys %d`.\n\n- Machine: %s\n- %s"
-                .formatted(rounds, seconds, warmUp, keys, Machine.text(directory), String.join("\n- ", versions));
+        EnumSet.copyOf(only).stream()
+                .collect(Collectors.groupingBy(workload -> Objects.requireNonNullElse(nodes, workload.nodes)))
+                .forEach((count, workloads) -> {
+                    try (Workspace workspace = workspace(keys, valueBytes, latency)) {
+                        progress(Machine.text(workspace.directory()) + latency.text());
+                        new PeersBenchmark(workspace, plan, count, this::progress, sample -> {
+                                    output.print(sample.text(), sample);
+                                    samples.add(sample);
+                                })
+                                .run(workloads);
+                        progress("%,d MiB on disk".formatted(DiskUsage.bytes(workspace.directory()) >> 20));
+                    }
+                });
+        output.event("report", "\n" + new PeersReport(samples).text());
+        return ExitCode.OK;
     }
 }

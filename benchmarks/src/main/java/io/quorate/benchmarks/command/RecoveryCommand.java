@@ -19,6 +19,8 @@ import picocli.CommandLine.Option;
         })
 public final class RecoveryCommand extends ClusterCommand {
     private static final int KEYS = 100_000;
+    private static final int LARGE_VALUE_BYTES = 4 << 10;
+    private static final int MAX_FILL_MEBI = 100 << 10;
 
     @Option(
             names = "--kills",
@@ -46,8 +48,7 @@ public final class RecoveryCommand extends ClusterCommand {
             }
         }
         if (fillMebi > 0) {
-
-            try (Workspace workspace = largeWorkspace(fillMebi)) {
+            try (Workspace workspace = workspace(fillMebi * ((1 << 20) / LARGE_VALUE_BYTES), LARGE_VALUE_BYTES)) {
                 TransferResult transfer = RepairBenchmark.measure(workspace, this::progress);
                 output.print(transfer.text(), transfer);
             }

@@ -37,7 +37,7 @@ public final class StartupCommand extends ClusterCommand {
             names = "--idle",
             paramLabel = "S",
             description = "Seconds between the first write and the measurement of memory.")
-    private int idleSeconds = 10;
+    private int idleSeconds = 40;
 
     @Option(
             names = "--baseline",
@@ -45,10 +45,17 @@ public final class StartupCommand extends ClusterCommand {
             description = "Take 'up' from this build, with its AOT cache if it has one.")
     private @Nullable Path baseline;
 
+    @Option(names = "--load", paramLabel = "KEYS", description = "Instead, time the load of a dump.rdb beside Valkey.")
+    private int loadedKeys;
+
     @Override
     public Integer call() {
         requireBetween("--rounds", rounds, 1, MAX_ROUNDS);
         requireAtLeast("--idle", idleSeconds, 0);
+        requireAtLeast("--load", loadedKeys, 0);
+        if (loadedKeys > 0) {
+            return load();
+        }
         Optional<Path> other = Optional.ofNullable(baseline).map(build -> launcher("--baseline", build));
         Map<String, List<Run>> rows = new LinkedHashMap<>();
         for (int round = 1; round <= rounds; round++) {
@@ -64,6 +71,25 @@ public final class StartupCommand extends ClusterCommand {
             }
         }
         output.event("report", table(rows));
+        return ExitCode.OK;
+    }
+
+    private int load() {
+        output.event("report", "| Strings | Valkey, s | Quorate, s | Ratio |\n|---|---|---|---|");
+        for (int run = 0; run < 2 * rounds; run++) {
+            try (Workspace workspace = workspace(1, VALUE_BYTES)) {
+                List<Double> seconds = StartupBenchmark.takeOver(workspace, loadedKeys, run >= rounds);
+                output.event(
+                        "report",
+                        String.format(
+                                Locale.ROOT,
+                                "| %s TTLs | %.1f | %.1f | %.2f |",
+                                run >= rounds ? "With" : "Without",
+                                seconds.getFirst(),
+                                seconds.getLast(),
+                                seconds.getLast() / seconds.getFirst()));
+            }
+        }
         return ExitCode.OK;
     }
 

@@ -26,7 +26,7 @@ final class KeyPass implements Workload {
     }
 
     @Override
-    public boolean next(int connection, Request request) {
+    public boolean next(Request request) {
         Integer retry = retries.poll();
         if (retry == null && !keys.hasNext()) {
             return false;

@@ -42,8 +42,11 @@ public enum LargeOperation {
 
     private static final int MAX_VALUE_BYTES = 64 << 20;
 
+    /** The keys of the short commands that run beside it. */
+    public static final int SHORT_KEYS = 100;
+
     /** The keys of a database besides those of {@link LargeData#KEYS} and {@link LargeData#JOBS}, at most. */
-    private static final int OTHER_KEYS = 2 * ShortCommands.KEYS;
+    private static final int OTHER_KEYS = 2 * SHORT_KEYS;
 
     /** Like BullMQ's {@code clean}, it declares the set of jobs but not their keys. */
     private static final String CLEAN_SCRIPT = """

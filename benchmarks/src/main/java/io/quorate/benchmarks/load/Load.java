@@ -11,9 +11,6 @@ public record Load(Action kind, int connections, int depth) {
     public static final Load READS = new Load(Action.GET, 64, 1);
     public static final Load PIPELINED_WRITES = new Load(Action.PUT, 64, 16);
 
-    /** The number of commands that a worker queues per connection. */
-    static final int MAX_DEPTH = 1_024;
-
     @Override
     public String toString() {
         return kind.name().toLowerCase(Locale.ROOT) + ":" + connections + (depth == 1 ? "" : "x" + depth);

@@ -18,7 +18,6 @@ final class LoadConnection implements ResponseListener {
     private static final int MIN_BUFFER_BYTES = 16 << 10;
     private static final int CONTROL_BYTES = 1 << 10;
 
-    private final int number;
     private final InetSocketAddress address;
     private final SocketChannel channel;
     private final SelectionKey key;
@@ -33,13 +32,7 @@ final class LoadConnection implements ResponseListener {
 
     /** @param key the selection key of a connected, non-blocking channel */
     LoadConnection(
-            int number,
-            InetSocketAddress address,
-            SelectionKey key,
-            Load load,
-            CodecFactory codecFactory,
-            Workload workload) {
-        this.number = number;
+            InetSocketAddress address, SelectionKey key, Load load, CodecFactory codecFactory, Workload workload) {
         this.address = address;
         this.channel = (SocketChannel) key.channel();
         this.key = key;
@@ -90,7 +83,7 @@ final class LoadConnection implements ResponseListener {
 
     private @Nullable Request nextRequest() {
         Request request = free.poll();
-        if (request != null && !workload.next(number, request)) {
+        if (request != null && !workload.next(request)) {
             free.push(request);
             return null;
         }

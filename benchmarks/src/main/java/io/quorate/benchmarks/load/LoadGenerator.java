@@ -64,7 +64,7 @@ public final class LoadGenerator {
 
     /** Puts the load on the store and measures it. */
     public LoadResult run(Load load, Timing timing, MeasurementListener listener) {
-        TimedLoad workload = new TimedLoad(load, routing, ++seed, tracker, timing, listener);
+        TimedLoad workload = new TimedLoad(load, ++seed, tracker, timing, listener);
         drive(workload, load, timing.warmUp().plus(timing.measured()).plus(GRACE));
         return workload.result();
     }

@@ -13,7 +13,7 @@ final class Request {
     /** The lowest stamp that a read may return once this write is acknowledged. */
     long generation;
 
-    /** The send time, or the scheduled time in an open loop. */
+    /** The send time. */
     long startNanos;
 
     /** The stamp of the value that was read. */

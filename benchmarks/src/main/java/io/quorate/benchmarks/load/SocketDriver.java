@@ -10,9 +10,6 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Drives all connections of one workload from one thread, because the load generator shares the machine with the servers
@@ -22,15 +19,11 @@ final class SocketDriver {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final long SELECT_MILLIS = 100;
 
-    /** An open loop wakes its selector this often, because select timeouts have only millisecond resolution. */
-    private static final long TICK_MICROS = 200;
-
     private static final long IDLE_TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
 
     private final Workload workload;
     private final List<LoadConnection> connections = new ArrayList<>();
     private long lastReceivedNanos;
-    private int first;
 
     SocketDriver(Workload workload) {
         this.workload = workload;
@@ -41,9 +34,9 @@ final class SocketDriver {
         try (Selector selector = Selector.open()) {
             try {
                 for (int i = 0; i < concurrency.connections(); i++) {
-                    InetSocketAddress address = routing.group(i).address();
+                    InetSocketAddress address = routing.address(i);
                     SelectionKey key = connect(address).register(selector, SelectionKey.OP_READ);
-                    connections.add(new LoadConnection(i, address, key, concurrency, codecFactory, workload));
+                    connections.add(new LoadConnection(address, key, concurrency, codecFactory, workload));
                     key.attach(connections.getLast());
                 }
                 serve(selector, timeout);
@@ -73,17 +66,9 @@ final class SocketDriver {
         long startNanos = System.nanoTime();
         lastReceivedNanos = startNanos;
         connections.forEach(LoadConnection::sendRequests);
-        try (ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor()) {
-            if (workload.isPaced()) {
-                var _ = ticker.scheduleWithFixedDelay(selector::wakeup, 0, TICK_MICROS, TimeUnit.MICROSECONDS);
-            }
-            while (!(workload.isFinished() && outstanding() == 0)) {
-                selector.select(this::ready, SELECT_MILLIS);
-                if (workload.isPaced()) {
-                    sendDueRequests();
-                }
-                checkTime(startNanos, timeout);
-            }
+        while (!(workload.isFinished() && outstanding() == 0)) {
+            selector.select(this::ready, SELECT_MILLIS);
+            checkTime(startNanos, timeout);
         }
     }
 
@@ -93,14 +78,6 @@ final class SocketDriver {
             lastReceivedNanos = System.nanoTime();
         }
         connection.sendRequests();
-    }
-
-    /** Offers due requests to the connections, starting with a different one each time. */
-    private void sendDueRequests() {
-        first = (first + 1) % connections.size();
-        for (int i = 0; i < connections.size(); i++) {
-            connections.get((first + i) % connections.size()).sendRequests();
-        }
     }
 
     private int outstanding() {

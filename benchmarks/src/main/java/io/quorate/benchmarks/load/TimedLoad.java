@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.load;
 
 import io.quorate.benchmarks.wire.Content;
-import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.HdrHistogram.Histogram;
@@ -13,16 +12,13 @@ final class TimedLoad implements Workload {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Load load;
-    private final Routing routing;
     private final RandomGenerator random;
     private final WriteTracker tracker;
-    private final Timing timing;
     private final MeasurementListener listener;
     private final long measuredFromNanos;
     private long endNanos;
     private final Histogram latencies = new Histogram(1, MAX_LATENCY_NANOS, SIGNIFICANT_DIGITS);
 
-    private RequestSchedule schedule;
     private boolean measuring;
     private boolean finished;
     private long operations;
@@ -30,15 +26,11 @@ final class TimedLoad implements Workload {
     private long missing;
     private String firstError = "";
 
-    TimedLoad(
-            Load load, Routing routing, long seed, WriteTracker tracker, Timing timing, MeasurementListener listener) {
+    TimedLoad(Load load, long seed, WriteTracker tracker, Timing timing, MeasurementListener listener) {
         long now = System.nanoTime();
         this.load = load;
-        this.routing = routing;
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         this.tracker = tracker;
-        this.timing = timing;
-        this.schedule = new RequestSchedule(timing.perSecond(), now);
         this.listener = listener;
         this.measuredFromNanos = now + timing.warmUp().toNanos();
         this.endNanos = measuredFromNanos + timing.measured().toNanos();
@@ -52,16 +44,15 @@ final class TimedLoad implements Workload {
     }
 
     @Override
-    public boolean next(int connection, Request request) {
+    public boolean next(Request request) {
         long now = System.nanoTime();
         advanceTo(now);
-        if (finished || !schedule.isDue(now)) {
+        if (finished) {
             return false;
         }
-        request.startNanos = schedule.take(now);
-        List<Integer> own = routing.group(connection).keys();
+        request.startNanos = now;
         request.action = load.kind();
-        request.key = own.isEmpty() ? random.nextInt(tracker.keys()) : own.get(random.nextInt(own.size()));
+        request.key = random.nextInt(tracker.keys());
         if (request.action == Action.PUT) {
             tracker.started(request);
         }
@@ -71,7 +62,6 @@ final class TimedLoad implements Workload {
     private void advanceTo(long now) {
         if (!measuring && now - measuredFromNanos >= 0) {
             measuring = true;
-            schedule = new RequestSchedule(timing.perSecond(), measuredFromNanos);
             listener.onStart();
         }
         if (!finished && (now - endNanos >= 0 || listener.shouldStop())) {
@@ -88,9 +78,8 @@ final class TimedLoad implements Workload {
         }
         long now = System.nanoTime();
         advanceTo(now);
-        // When a closed loop ends, the last WAITAOF of each connection waits up to a second for an idle replica's
-        // report.
-        if (measuring && (!finished || isPaced()) && request.startNanos - measuredFromNanos >= 0) {
+        // At the end, the last WAITAOF of each connection waits up to a second for an idle replica's report.
+        if (measuring && !finished && request.startNanos - measuredFromNanos >= 0) {
             latencies.recordValue(Math.clamp(now - request.startNanos, 1, MAX_LATENCY_NANOS));
         }
         if (measuring && !finished) {
@@ -109,10 +98,5 @@ final class TimedLoad implements Workload {
     public boolean isFinished() {
         advanceTo(System.nanoTime());
         return finished;
-    }
-
-    @Override
-    public boolean isPaced() {
-        return schedule.isOpenLoop();
     }
 }

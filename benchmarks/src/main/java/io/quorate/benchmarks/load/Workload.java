@@ -3,11 +3,11 @@ package io.quorate.benchmarks.load;
 /** Produces requests and receives their results. Called by one thread at a time. */
 interface Workload {
     /**
-     * Fills in the next request of a connection.
+     * Fills in the next request.
      *
-     * @return whether a request is due now
+     * @return false if there is none
      */
-    boolean next(int connection, Request request);
+    boolean next(Request request);
 
     /** Handles a completed request; {@link Request#found} holds the result of a read. */
     void done(Request request);
@@ -17,9 +17,4 @@ interface Workload {
 
     /** Whether no more requests will be produced. */
     boolean isFinished();
-
-    /** Whether requests follow a fixed schedule (open loop). */
-    default boolean isPaced() {
-        return false;
-    }
 }

@@ -1,14 +1,11 @@
 package io.quorate.benchmarks.mix;
 
-import io.quorate.benchmarks.cluster.ClusterOperator;
 import io.quorate.benchmarks.load.LargeData;
 import io.quorate.benchmarks.load.LargeOperation;
-import io.quorate.benchmarks.load.LeaderMap;
-import io.quorate.benchmarks.stores.QuorateStore;
+import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.wire.Content;
-import io.quorate.core.key.Database;
-import java.time.Duration;
+import io.quorate.platform.threads.Pause;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import redis.clients.jedis.Jedis;
@@ -17,7 +14,7 @@ import redis.clients.jedis.Jedis;
 public enum Event {
     NONE,
 
-    /** In each minute, one of three large commands. */
+    /** In each round, one of three large commands. */
     LARGE,
 
     /** After the warm-up, another client writes new keys to the same database as fast as it can. */
@@ -25,10 +22,10 @@ public enum Event {
 
     BACKUP,
 
-    /** Of the worker that leads the load's database. */
+    /** Of the node that leads the load's database. */
     DRAIN,
 
-    /** Of each worker in turn, as in a rolling upgrade. */
+    /** Of each node in turn, as in a rolling upgrade. */
     RESTART;
 
     private static final int SIZE = 300_000;
@@ -37,11 +34,13 @@ public enum Event {
     private static final int LOADED_VALUE_BYTES = 1_000;
     private static final String SCORES = "scores";
     private static final String LIST = "list";
-    private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-    /** Whether it is an operator's task on the nodes of {@code quorate up}. */
-    public boolean needsUp() {
-        return this == BACKUP || this == DRAIN || this == RESTART;
+    /** What docs/operations.md#upgrading allows a restarted node. */
+    private static final long WARM_UP_MILLIS = 25_000;
+
+    /** Returns the fewest nodes with which it can happen. */
+    public int minNodes() {
+        return this == DRAIN ? 4 : this == RESTART ? 3 : 1;
     }
 
     void load(Jedis redis) {
@@ -51,18 +50,22 @@ public enum Event {
         }
     }
 
-    /** Does what is due in a minute, which is counted from 1. */
-    void run(Store store, int minute) {
+    /** Does what is due in a round. Round 0 is the warm-up. */
+    void run(Store store, int round) {
         if (this == LARGE) {
-            runLargeCommand(store, minute);
-        } else if (minute == MixReport.WARM_UP_MINUTES + 1 && this == LOAD) {
+            runLargeCommand(store, round);
+        } else if (round == 1 && this == LOAD) {
             runBulkLoad(store);
-        } else if (minute == MixReport.WARM_UP_MINUTES + 1 && store instanceof QuorateStore cluster) {
+        } else if (round == 1 && store instanceof ServeStore cluster) {
             switch (this) {
-                case BACKUP -> cluster.run(TIMEOUT, "backup", "start", cluster.data() + "-backup");
-                case DRAIN ->
-                    cluster.run(TIMEOUT, "drain", LeaderMap.leader(cluster.controller(), new Database(1).prefix()));
-                case RESTART -> new ClusterOperator(cluster).restartWorkers();
+                case BACKUP -> cluster.run("backup", "start", cluster.process(1).directory() + "/backup");
+                case DRAIN -> cluster.run("drain", "n" + cluster.leader(1));
+                case RESTART -> {
+                    for (int node = 1; node <= cluster.servers(); node++) {
+                        cluster.restart(node);
+                        Pause.millis(WARM_UP_MILLIS);
+                    }
+                }
                 case NONE, LARGE, LOAD -> {}
             }
         }
@@ -79,9 +82,9 @@ public enum Event {
         }
     }
 
-    private static void runLargeCommand(Store store, int minute) {
+    private static void runLargeCommand(Store store, int round) {
         try (Jedis redis = store.connect()) {
-            LargeOperation.Call call = switch (minute % 3) {
+            LargeOperation.Call call = switch (round % 3) {
                 case 1 -> LargeOperation.ZUNIONSTORE_BOARD.prepare(redis, SCORES, SIZE);
                 case 2 -> LargeOperation.ZREMRANGEBYRANK.prepare(redis, LargeOperation.RESULT, SIZE);
                 default -> LargeOperation.LREM_WIDE.prepare(redis, LIST, SIZE);

@@ -80,7 +80,49 @@ public enum Mix {
                 default -> redis -> redis.get(page);
             };
         }
+    },
+
+    /** Requests of a web shop, which arrive at random. Each has five round trips, two of which write. */
+    SHOP(0) {
+        @Override
+        public void load(Jedis redis, int scale) {
+            SplittableRandom random = new SplittableRandom(0);
+            LargeData.pipelined(redis, SHOP_USERS * scale, (pipeline, n) -> {
+                pipeline.set("session:" + n, Content.hex(random, SESSION_BYTES), sessionTtl());
+                pipeline.hset("product:" + n, profile(random));
+            });
+        }
+
+        @Override
+        public Consumer<Jedis> next(SplittableRandom random, int scale) {
+            int user = random.nextInt(SHOP_USERS * scale);
+            String session = "session:" + user;
+            String cart = "cart:" + user;
+            String product = "product:" + skewed(random, SHOP_USERS * scale);
+            String line = "line" + random.nextInt(FIELDS);
+            return redis -> {
+                require(redis.get(session) != null, session);
+                require(redis.hgetAll(product).size() == FIELDS, product);
+                redis.hset(cart, line, product);
+                require(redis.hgetAll(cart).containsKey(line), cart);
+                require(redis.expire(session, SESSION_SECONDS) == 1, session);
+            };
+        }
+
+        @Override
+        public long gapNanos(SplittableRandom random) {
+            return (long) (random.nextExponential() * SHOP_ROUND_TRIPS * COMMAND_GAP_NANOS);
+        }
     };
+
+    /** The commands of a request of {@link #SHOP} that write. */
+    static final int SHOP_WRITES = 2;
+
+    private static final int SHOP_ROUND_TRIPS = 5;
+    private static final int SHOP_USERS = 20_000;
+
+    /** Every mix has 2,000 commands a second. */
+    private static final long COMMAND_GAP_NANOS = 500_000;
 
     private static final int SESSION_KEYS = 300_000;
     private static final int SESSION_BYTES = 1_000;
@@ -113,8 +155,13 @@ public enum Mix {
     /** Writes the initial data, in multiples of its usual size. */
     public abstract void load(Jedis redis, int scale);
 
-    /** Chooses a command. It throws {@link IllegalStateException} if data is missing. */
+    /** Chooses a request. It throws {@link IllegalStateException} if data is missing. */
     public abstract Consumer<Jedis> next(SplittableRandom random, int scale);
+
+    /** Chooses the time between two requests. */
+    public long gapNanos(SplittableRandom random) {
+        return COMMAND_GAP_NANOS;
+    }
 
     /** Half of the results are in the first eighth of the range, and a fifth in its first hundredth. */
     static int skewed(SplittableRandom random, int bound) {

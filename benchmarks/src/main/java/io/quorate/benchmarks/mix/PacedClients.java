@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -19,13 +20,12 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Connections to the first server that send commands on a fixed schedule. Latency counts from when a command was due. If
- * its server closes it, a connection moves to the next server, as behind a load balancer, and repeats its command.
+ * A pool of connections to the first server, which sends requests on a schedule that does not depend on the replies.
+ * Latency counts from when a request was due. If its server closes it, a connection moves to the next server, as behind a
+ * load balancer, and repeats its request.
  */
 public final class PacedClients implements AutoCloseable {
     private static final int CONNECTIONS = 32;
-    private static final int PER_SECOND = 2_000;
-    private static final long INTERVAL_NANOS = 1_000_000_000L / PER_SECOND;
     private static final int MAX_ATTEMPTS = 4;
     private static final int MAX_ERRORS = 10_000;
 
@@ -33,16 +33,23 @@ public final class PacedClients implements AutoCloseable {
     private static final Duration LEAD = Duration.ofMillis(500);
 
     private final Store store;
-    private final int servers;
+    private final ToLongFunction<SplittableRandom> gapNanos;
+    private final SplittableRandom arrivals = new SplittableRandom(CONNECTIONS);
     private final Function<SplittableRandom, Consumer<Jedis>> commands;
     private final Recorder nanos = new Recorder(3);
     private final Queue<String> errors = new ConcurrentLinkedQueue<>();
     private final long startNanos = System.nanoTime() + LEAD.toNanos();
     private final ClientThreads threads = new ClientThreads(Thread.ofPlatform().daemon());
+    private long dueNanos;
+    private volatile long endNanos = Long.MAX_VALUE;
 
-    public PacedClients(Store store, int servers, Function<SplittableRandom, Consumer<Jedis>> commands) {
+    /** @param gapNanos chooses the time between two requests */
+    public PacedClients(
+            Store store,
+            ToLongFunction<SplittableRandom> gapNanos,
+            Function<SplittableRandom, Consumer<Jedis>> commands) {
         this.store = store;
-        this.servers = servers;
+        this.gapNanos = gapNanos;
         this.commands = commands;
         IntStream.range(0, CONNECTIONS).forEach(number -> threads.start(new Client(number)));
     }
@@ -57,7 +64,21 @@ public final class PacedClients implements AutoCloseable {
         return Stream.generate(errors::poll).takeWhile(error -> error != null).toList();
     }
 
-    /** Waits until this long after the first command was due. */
+    /** Throws {@link IllegalStateException} if there were errors since the previous call. */
+    public void requireNoErrors() {
+        List<String> found = takeErrors();
+        if (!found.isEmpty()) {
+            throw new IllegalStateException("%,d errors, the first: %s".formatted(found.size(), found.getFirst()));
+        }
+    }
+
+    /** Takes the next request of the schedule, and returns how long after the start it is due. */
+    private synchronized long takeDueNanos() {
+        dueNanos += gapNanos.applyAsLong(arrivals);
+        return dueNanos;
+    }
+
+    /** Waits until this long after the start of the schedule. */
     void awaitElapsed(long elapsedNanos) {
         for (long left; (left = startNanos + elapsedNanos - System.nanoTime()) > 0; ) {
             LockSupport.parkNanos(left);
@@ -76,9 +97,9 @@ public final class PacedClients implements AutoCloseable {
         @Override
         public void run() {
             SplittableRandom random = new SplittableRandom(number);
-            for (long command = number; !threads.isStopped(); command += CONNECTIONS) {
+            for (long due; (due = takeDueNanos()) < endNanos; ) {
                 Consumer<Jedis> next = commands.apply(random);
-                awaitElapsed(command * INTERVAL_NANOS);
+                awaitElapsed(due);
                 try {
                     send(next);
                 } catch (JedisException | IllegalStateException failed) {
@@ -86,7 +107,7 @@ public final class PacedClients implements AutoCloseable {
                         errors.add(String.valueOf(failed.getMessage()));
                     }
                 }
-                nanos.recordValue(System.nanoTime() - startNanos - command * INTERVAL_NANOS);
+                nanos.recordValue(System.nanoTime() - startNanos - due);
             }
             redis.close();
         }
@@ -95,7 +116,7 @@ public final class PacedClients implements AutoCloseable {
             for (int attempt = 1; ; attempt++) {
                 try {
                     if (redis.isBroken()) {
-                        redis = store.connect(++server % servers + 1);
+                        redis = store.connect(++server % store.servers() + 1);
                     }
                     command.accept(redis);
                     return;
@@ -108,8 +129,10 @@ public final class PacedClients implements AutoCloseable {
         }
     }
 
+    /** Returns when all requests that are due have been answered. */
     @Override
     public void close() {
+        endNanos = System.nanoTime() - startNanos;
         threads.close();
     }
 }

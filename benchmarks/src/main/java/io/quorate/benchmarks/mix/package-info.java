@@ -1,4 +1,4 @@
-/** {@code bench mix}: an application's mix of commands at a fixed rate, measured minute by minute. */
+/** {@code bench mix}: an application's mix of commands at a fixed rate, measured in rounds. */
 @NullMarked
 package io.quorate.benchmarks.mix;
 

@@ -8,12 +8,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Formats the results of {@code bench peers} as Markdown. */
-public record PeersReport(String description, List<Sample> samples) {
-    /** The store that every other one is compared with. */
-    public static final String THIS_BUILD = "Quorate";
-
+public record PeersReport(List<Sample> samples) {
     private static final String HEADINGS =
-            "| Workload | Store | Ops/s | Ratio | Ratio by round | p50 (ms) | p99 (ms) | CPU per op (µs) | Client (cores) | Memory (MiB) | Errors |";
+            "| Workload | Nodes | Store | Ops/s | Ratio | Ratio by round | p50 (ms) | p99 (ms) | CPU per op (µs) | Client (cores) | Memory (MiB) | Errors |";
 
     /**
      * One workload on one store in one round.
@@ -24,6 +21,7 @@ public record PeersReport(String description, List<Sample> samples) {
      */
     public record Sample(
             PeersWorkload workload,
+            int nodes,
             String store,
             int round,
             LoadResult result,
@@ -33,7 +31,7 @@ public record PeersReport(String description, List<Sample> samples) {
         public String text() {
             return String.format(
                     Locale.ROOT,
-                    "%d  %-13s  %-29s  %s   %.1f µs CPU",
+                    "%d  %-13s  %-22s  %s   %.1f µs CPU",
                     round,
                     workload,
                     store,
@@ -50,30 +48,65 @@ public record PeersReport(String description, List<Sample> samples) {
         var series = samples.stream()
                 .collect(Collectors.groupingBy(
                         one -> List.of(one.workload(), one.store()), LinkedHashMap::new, Collectors.toList()));
-        return description + "\n\n" + HEADINGS + "\n" + HEADINGS.replaceAll("[^|]+", "---") + "\n"
+        return HEADINGS + "\n" + HEADINGS.replaceAll("[^|]+", "---") + "\n"
                 + series.values().stream().map(this::row).collect(Collectors.joining())
-                + "\nValues are medians of the rounds. A ratio is Quorate's median throughput divided by the row's.";
+                + "\nValues are medians of the rounds. A ratio is the rate of the workload's first store divided by the row's."
+                + goals();
+    }
+
+    private String goals() {
+        Goals goals = new Goals();
+        for (PeersWorkload workload : PeersWorkload.values()) {
+            for (PeersWorkload.Goal goal : workload.goals()) {
+                List<Sample> ours = rounds(workload, goal.store().title);
+                List<Sample> theirs = rounds(workload, goal.reference().title);
+                if (!ours.isEmpty() && !theirs.isEmpty() && ours.getFirst().nodes() == workload.nodes) {
+                    goals.atLeast(
+                            "`%s`, `%s` / `%s`".formatted(workload, goal.store(), goal.reference()),
+                            rate(ours).median() / rate(theirs).median(),
+                            goal.ratio());
+                }
+            }
+        }
+        return goals.text();
+    }
+
+    private List<Sample> rounds(PeersWorkload workload, String store) {
+        return samples.stream()
+                .filter(one -> one.workload() == workload && one.store().equals(store))
+                .toList();
+    }
+
+    private static Summary rate(List<Sample> rounds) {
+        return Summary.of(rounds, one -> one.result().perSecond());
     }
 
     private String row(List<Sample> rounds) {
         Sample first = rounds.getFirst();
-        Summary rate = Summary.of(rounds, one -> one.result().perSecond());
-        double ratio = Summary.of(rounds, one -> ours(one).perSecond()).median() / rate.median();
-        Summary byRound =
-                Summary.of(rounds, one -> ours(one).perSecond() / one.result().perSecond());
+        String subject = samples.stream()
+                .filter(one -> one.workload() == first.workload())
+                .findFirst()
+                .orElseThrow()
+                .store();
+        List<Sample> ours = rounds(first.workload(), subject);
+        Summary rate = rate(rounds);
+        double ratio = rate(ours).median() / rate.median();
+        Summary byRound = Summary.of(
+                rounds,
+                one -> ours.get(one.round() - 1).result().perSecond()
+                        / one.result().perSecond());
         // The rate of messages is set by the pause between them, so only their latency is a result.
         boolean paced = first.workload() == PeersWorkload.PUBLISH
                 || first.workload() == PeersWorkload.BLPOP
                 || first.workload() == PeersWorkload.LOCK;
         return String.format(
                 Locale.ROOT,
-                "| `%s` | %s | %s | %s | %s | %s | %s | %s | %s | %,d |%n",
+                "| `%s` | %d | %s | %s | %s | %s | %s | %s | %s | %s | %,d |%n",
                 first.workload(),
+                first.nodes(),
                 first.store(),
                 paced ? "" : rate.text("%,.0f"),
-                first.store().equals(THIS_BUILD)
-                        ? "|"
-                        : String.format(Locale.ROOT, "%.2f | %s", ratio, byRound.range("%.2f")),
+                rounds.equals(ours) ? "|" : String.format(Locale.ROOT, "%.2f | %s", ratio, byRound.range("%.2f")),
                 Summary.of(rounds, one -> one.result().latency().p50() / 1_000).text("%.2f"),
                 Summary.of(rounds, one -> one.result().latency().p99() / 1_000).text("%.2f"),
                 paced ? "" : Summary.of(rounds, Sample::cpuMicros).text("%.1f"),
@@ -81,16 +114,5 @@ public record PeersReport(String description, List<Sample> samples) {
                 Summary.of(rounds, one -> one.memoryBytes() / (double) (1 << 20))
                         .text("%,.0f"),
                 rounds.stream().mapToLong(one -> one.result().refused()).sum());
-    }
-
-    /** Returns this build's result for the same workload and round. */
-    private LoadResult ours(Sample theirs) {
-        return samples.stream()
-                .filter(one -> one.store().equals(THIS_BUILD)
-                        && one.workload() == theirs.workload()
-                        && one.round() == theirs.round())
-                .findFirst()
-                .orElseThrow()
-                .result();
     }
 }

@@ -8,7 +8,6 @@ import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
 import io.quorate.benchmarks.stores.Workspace;
 import java.time.Duration;
-import java.util.List;
 import java.util.SplittableRandom;
 import redis.clients.jedis.Jedis;
 
@@ -27,7 +26,8 @@ public final class BuildBenchmark {
             documents.load(redis);
             Mix.SESSIONS.load(redis, 1);
             Waiting.untilIdle(store);
-            try (PacedClients clients = new PacedClients(store, 1, random -> Mix.SESSIONS.next(random, 1))) {
+            try (PacedClients clients =
+                    new PacedClients(store, Mix.SESSIONS::gapNanos, random -> Mix.SESSIONS.next(random, 1))) {
                 Runnable pause = () -> plan.pause(ROUNDS);
                 measure(plan, clients, "warm-up", () -> plan.pause(WARM_UP_ROUNDS));
                 measure(plan, clients, "no index", pause);
@@ -47,9 +47,6 @@ public final class BuildBenchmark {
         plan.report(
                 "%5.1f s   %s",
                 seconds, LoadResult.of(name, seconds, clients.takeNanos()).text());
-        List<String> errors = clients.takeErrors();
-        if (!errors.isEmpty()) {
-            throw new IllegalStateException("%,d errors, the first: %s".formatted(errors.size(), errors.getFirst()));
-        }
+        clients.requireNoErrors();
     }
 }

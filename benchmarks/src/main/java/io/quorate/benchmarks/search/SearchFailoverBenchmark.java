@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.search;
 
+import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.benchmarks.load.LoadResult;
+import io.quorate.benchmarks.mix.Mix;
 import io.quorate.benchmarks.mix.PacedClients;
 import io.quorate.benchmarks.stores.ServeStore;
 import io.quorate.benchmarks.stores.Store;
@@ -18,31 +20,29 @@ public final class SearchFailoverBenchmark {
 
     public static void run(Workspace workspace, SearchPlan plan) {
         Documents documents = new Documents(plan.documents());
-        List<ServeStore.Node> nodes = ServeStore.startNodes(workspace, NODES);
-        try (Store cluster = nodes.getFirst().store(workspace, nodes);
+        try (ServeStore cluster = ServeStore.start(workspace, NODES);
                 Jedis redis = cluster.connect()) {
             Documents.createIndex(redis);
             documents.load(redis);
             Waiting.untilAnswered(redis, () -> documents.searchFor(redis, documents.count() - 1));
             Waiting.untilIdle(cluster);
-            ServeStore.Node leader = ServeStore.leader(nodes);
-            ServeStore.Node follower = nodes.get((nodes.indexOf(leader) + 1) % NODES);
-            failOver(plan, documents, leader, follower.store(workspace, nodes));
+            int leader = cluster.leader(1);
+            failOver(plan, documents, cluster.process(leader), cluster.through(leader + 1));
         }
     }
 
-    private static void failOver(SearchPlan plan, Documents documents, ServeStore.Node leader, Store follower) {
+    private static void failOver(SearchPlan plan, Documents documents, ChildProcess leader, Store follower) {
         AtomicInteger next = new AtomicInteger(documents.count());
         try (Jedis redis = follower.connect();
-                PacedClients writers =
-                        new PacedClients(follower, 1, _ -> own -> documents.write(own, next.getAndIncrement()))) {
+                PacedClients writers = new PacedClients(
+                        follower, Mix.SESSIONS::gapNanos, _ -> own -> documents.write(own, next.getAndIncrement()))) {
             plan.pause(ROUNDS);
-            List<ProcessHandle> processes = leader.process().processes();
+            List<ProcessHandle> processes = leader.processes();
             int last = next.getAndIncrement();
             documents.write(redis, last);
             processes.forEach(ProcessHandle::destroyForcibly);
             // The signal is asynchronous, and the old leader must not answer the search.
-            double seconds = Waiting.seconds(leader.process()::close)
+            double seconds = Waiting.seconds(leader::close)
                     + Waiting.untilAnswered(redis, () -> documents.searchFor(redis, last));
             plan.report(
                     "%,d documents; a search was answered %.2f s after the kill; %,d writes failed.",

@@ -80,7 +80,7 @@ public final class WriteBenchmark {
     }
 
     private Rate update(LoadGenerator generator, Load load, Jedis redis) {
-        Timing timing = new Timing(Duration.ZERO, plan.round().multipliedBy(ROUNDS), 0);
+        Timing timing = new Timing(Duration.ZERO, plan.round().multipliedBy(ROUNDS));
         LoadResult result = generator.run(load, timing, MeasurementListener.NONE);
         return new Rate("update " + load, result.operations(), result.seconds(), search(redis));
     }

@@ -47,10 +47,10 @@ public final class BullMq implements AutoCloseable {
         return jobs;
     }
 
-    /** Measures the rate of completed jobs. The producer and the consumer connect to different workers. */
+    /** Measures the rate of completed jobs. The producer and the consumer connect to the first server. */
     static LoadResult measure(Workspace workspace, Store store, Timing timing, MeasurementListener listener) {
         Map<String, Object> settings = Map.of(
-                "ports", List.of(store.address(1).getPort(), store.address(2).getPort()),
+                "ports", List.of(store.address(1).getPort()),
                 "warmUpMillis", Math.max(MIN_WARM_UP.toMillis(), timing.warmUp().toMillis()),
                 "measuredMillis", timing.measured().toMillis());
         try (BullMq jobs = new BullMq(workspace, settings)) {

@@ -10,27 +10,30 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A running etcd or Redis cluster, which has only one access path. */
-record ExternalStore(String version, List<ChildProcess> servers, LoadGenerator generator) implements Store {
+/** Running servers that have only one access path. */
+record ExternalStore(String version, List<ChildProcess> children, LoadGenerator generator) implements Store {
     /** Servers whose clients all connect to one Redis port. */
-    static Store ofRedis(Workspace workspace, String version, List<ChildProcess> servers, int port, Wait wait) {
+    static Store ofRedis(Workspace workspace, String version, List<ChildProcess> children, int port, Wait wait) {
+        return new ExternalStore(version, children, redisGenerator(workspace, port, wait));
+    }
+
+    static LoadGenerator redisGenerator(Workspace workspace, int port, Wait wait) {
         CodecFactory codec = _ -> new RedisCodec(workspace.content(), wait);
-        return new ExternalStore(
-                version, servers, LoadGenerator.over(Routing.local(IntStream.of(port)), codec, workspace.keys()));
+        return LoadGenerator.over(Routing.local(IntStream.of(port)), codec, workspace.keys());
     }
 
     @Override
     public InetSocketAddress address(int server) {
-        return generator.routing().groups().getFirst().address();
+        return generator.routing().address(0);
     }
 
     @Override
     public List<ProcessHandle> processes() {
-        return servers.stream().flatMap(server -> server.processes().stream()).toList();
+        return children.stream().flatMap(child -> child.processes().stream()).toList();
     }
 
     @Override
     public void close() {
-        servers.forEach(ChildProcess::close);
+        children.forEach(ChildProcess::close);
     }
 }

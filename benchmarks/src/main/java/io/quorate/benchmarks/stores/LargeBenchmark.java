@@ -3,9 +3,10 @@ package io.quorate.benchmarks.stores;
 import io.quorate.benchmarks.load.LargeData;
 import io.quorate.benchmarks.load.LargeOperation;
 import io.quorate.benchmarks.load.LoadResult;
-import io.quorate.benchmarks.load.ShortCommands;
+import io.quorate.benchmarks.mix.ShortCommands;
 import io.quorate.benchmarks.report.LargeReport.Sample;
 import io.quorate.benchmarks.report.LargeReport.Subject;
+import io.quorate.benchmarks.wire.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +61,7 @@ public final class LargeBenchmark {
 
     /** Returns a message for each command that has failed. */
     public List<String> run() {
-        try (Store valkey = RedisStore.asynchronous(workspace)) {
+        try (Store valkey = RedisStore.start(workspace, RedisStore.REPLICAS, Wait.NOTHING)) {
             events.accept(valkey.version());
             Database database = new Database(valkey, DATABASE, plan.size());
             for (int round = 0; round < plan.rounds(); round++) {
@@ -68,7 +69,7 @@ public final class LargeBenchmark {
             }
         }
         try (QuorateStore cluster = new QuorateStore(workspace, WORKERS)) {
-            events.accept("%s, JVM options `%s`".formatted(cluster.version(), cluster.jvmOptions()));
+            events.accept(cluster.version());
             run(cluster);
         }
         return List.copyOf(failures);
@@ -106,7 +107,7 @@ public final class LargeBenchmark {
             this.store = store;
             this.number = number;
             this.size = size;
-            this.shortCommands = new ShortCommands(store.generator(), workspace.content(), number);
+            this.shortCommands = new ShortCommands(store, workspace.content(), number);
         }
 
         private Jedis connect() {
@@ -223,7 +224,7 @@ public final class LargeBenchmark {
 
         private Run run(LargeOperation operation, LargeOperation.Call call, Duration window) {
             if (operation == LargeOperation.DEL) {
-                // It may lock the partition, for longer than the load generator waits.
+                // It may lock the partition, for longer than a client waits.
                 return new Run(Timed.of(call), null);
             }
             ShortCommands.Observed<Timed> observed = shortCommands.during(() -> Timed.of(call), window);

@@ -85,7 +85,7 @@ public final class ProcessStats {
                 .sum();
     }
 
-    private static String text(long pid, String file) {
+    static String text(long pid, String file) {
         return text(Path.of("/proc", Long.toString(pid), file));
     }
 

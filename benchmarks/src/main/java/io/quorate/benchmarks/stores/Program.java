@@ -24,9 +24,10 @@ record Program(String title, String name, String debianPackage) {
      * @throws IllegalStateException with installation instructions, if it is not installed
      */
     Path path() {
-        return found().orElseThrow(() -> new IllegalStateException(("%s is not installed. On Debian and Ubuntu:"
-                        + " sudo apt-get update && sudo apt-get install -y %s. Or leave it out with --only or --with.")
-                .formatted(name, debianPackage)));
+        return found().orElseThrow(
+                        () -> new IllegalStateException(("The program '%s' is not installed. On Debian and Ubuntu:"
+                                        + " sudo apt-get update && sudo apt-get install -y %s. Or leave out what needs it.")
+                                .formatted(name, debianPackage)));
     }
 
     Optional<Path> found() {

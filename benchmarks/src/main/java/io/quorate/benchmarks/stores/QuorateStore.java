@@ -3,10 +3,8 @@ package io.quorate.benchmarks.stores;
 import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.acceptance.harness.ControllerView;
 import io.quorate.benchmarks.load.CodecFactory;
-import io.quorate.benchmarks.load.LeaderMap;
 import io.quorate.benchmarks.load.LoadGenerator;
 import io.quorate.benchmarks.load.Routing;
-import io.quorate.benchmarks.wire.HttpCodec;
 import io.quorate.benchmarks.wire.RedisCodec;
 import io.quorate.benchmarks.wire.Wait;
 import io.quorate.cli.Main;
@@ -16,9 +14,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,8 +31,6 @@ public final class QuorateStore implements Store {
 
     private final Workspace workspace;
     private final int workers;
-    private final Path launcher;
-    private final String javaOptions;
     private final List<String> flags;
     private final int port;
     private final Path data;
@@ -52,24 +46,12 @@ public final class QuorateStore implements Store {
      * @param flags additional flags for {@code quorate up}
      */
     public QuorateStore(Workspace workspace, int workers, String... flags) {
-        this(workspace, workers, script(), "", flags);
-    }
-
-    /**
-     * Starts a cluster of any build.
-     *
-     * @param launcher the build's {@code bin/quorate}
-     * @param javaOptions JVM options, which precede those of QUORATE_JAVA_OPTS
-     */
-    QuorateStore(Workspace workspace, int workers, Path launcher, String javaOptions, String... flags) {
         this.workspace = workspace;
         this.workers = workers;
-        this.launcher = launcher;
-        this.javaOptions = javaOptions;
         this.flags = List.of(flags);
         this.port = workspace.ports().take(workers + 1, REDIS_OFFSET, PEER_OFFSET);
         this.data = workspace.directory().resolve("data-" + port);
-        this.generator = LoadGenerator.over(any(REDIS_OFFSET), redis(), workspace.keys());
+        this.generator = LoadGenerator.over(some(IntStream.rangeClosed(1, workers)), redis(), workspace.keys());
         this.view = new ControllerView(controller());
         this.process = start();
     }
@@ -88,14 +70,6 @@ public final class QuorateStore implements Store {
         process = start();
     }
 
-    /** Runs a {@code quorate} command against the cluster and waits for it to succeed. */
-    public void run(Duration timeout, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(launcher.toString()));
-        command.addAll(List.of(arguments));
-        command.add("--controller=" + controller());
-        workspace.start(arguments[0], command).awaitSuccess(timeout);
-    }
-
     /** Returns the time from the last start until every key was served. */
     public double startSeconds() {
         return startupNanos / 1e9;
@@ -107,7 +81,7 @@ public final class QuorateStore implements Store {
     }
 
     /** Returns the controller's HTTP address. */
-    public String controller() {
+    private String controller() {
         return "http://127.0.0.1:" + port;
     }
 
@@ -131,26 +105,9 @@ public final class QuorateStore implements Store {
         return workers;
     }
 
-    /** Returns the tuning options of the JVM, without the path of the AOT cache. */
-    String jvmOptions() {
-        return processes().getFirst().info().arguments().stream()
-                .flatMap(Stream::of)
-                .filter(argument -> argument.startsWith("-X")
-                        && !argument.startsWith("-Xlog")
-                        && !argument.startsWith("-XX:AOTCache="))
-                .collect(Collectors.joining(" "));
-    }
-
     private List<String> command() {
         Stream<String> baseCommand = Stream.of(
-                "env",
-                "QUORATE_JAVA_OPTS=" + javaOptions + " " + System.getenv().getOrDefault("QUORATE_JAVA_OPTS", ""),
-                launcher.toString(),
-                "up",
-                "--workers=" + workers,
-                "--port=" + port,
-                "--data=" + data,
-                "--output=json");
+                script().toString(), "up", "--workers=" + workers, "--port=" + port, "--data=" + data, "--output=json");
         return Stream.concat(baseCommand, flags.stream()).toList();
     }
 
@@ -176,12 +133,8 @@ public final class QuorateStore implements Store {
         return slots -> new RedisCodec(workspace.content(), Wait.NOTHING);
     }
 
-    private Routing any(int portOffset) {
-        return some(IntStream.rangeClosed(1, workers), portOffset);
-    }
-
-    private Routing some(IntStream numbers, int portOffset) {
-        return Routing.local(numbers.map(worker -> port + worker + portOffset));
+    private Routing some(IntStream numbers) {
+        return Routing.local(numbers.map(worker -> port + worker + REDIS_OFFSET));
     }
 
     /**
@@ -189,7 +142,7 @@ public final class QuorateStore implements Store {
      * writes.
      */
     public LoadGenerator viaFirstWorkers(int count) {
-        return generator.withRouting(some(IntStream.rangeClosed(1, count), REDIS_OFFSET), redis());
+        return generator.withRouting(some(IntStream.rangeClosed(1, count)), redis());
     }
 
     /** Returns a generator that connects to the workers that currently respond. */
@@ -197,21 +150,12 @@ public final class QuorateStore implements Store {
         IntStream live = IntStream.rangeClosed(1, workers)
                 .filter(worker ->
                         RedisStore.probe(port + worker + REDIS_OFFSET, "PING").startsWith("+"));
-        return generator.withRouting(some(live, REDIS_OFFSET), redis());
+        return generator.withRouting(some(live), redis());
     }
 
     @Override
     public LoadGenerator generator() {
         return generator;
-    }
-
-    /** Returns a generator that sends each request to the leader of its key. */
-    LoadGenerator viaLeaders() {
-        return generator.withRouting(LeaderMap.routing(controller(), REDIS_OFFSET, workspace.keys()), redis());
-    }
-
-    LoadGenerator viaHttp() {
-        return generator.withRouting(any(0), slots -> new HttpCodec(workspace.content()));
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Redis or Valkey: a primary and its replicas, with {@code appendfsync always}. */
+/** Redis or Valkey: a primary and its replicas. */
 public final class RedisStore {
     private static final List<Program> PROGRAMS = List.of(
             new Program("Redis", "redis-server", "redis-server"),
@@ -43,25 +43,31 @@ public final class RedisStore {
                 .orElse(PROGRAMS.getFirst());
     }
 
-    /** Starts a primary and two replicas that it does not wait for. */
-    public static Store asynchronous(Workspace workspace) {
-        return start(workspace, REPLICAS, Wait.NOTHING);
+    /** Starts servers that sync every write, and waits until they are ready. */
+    public static Store start(Workspace workspace, int replicas, Wait wait) {
+        return start(workspace, replicas, wait, "appendfsync always");
     }
 
-    /** Starts the servers and waits until they are ready. */
-    public static Store start(Workspace workspace, int replicas, Wait wait) {
+    /** @param persistence a line of {@code redis.conf} that follows {@code appendonly yes} */
+    static Store start(Workspace workspace, int replicas, Wait wait, String persistence) {
         List<ChildProcess> processes = new ArrayList<>();
         Program program = program();
         if (wait == Wait.DISKS && !hasWaitAof(program)) {
             throw new IllegalStateException(
-                    "WAITAOF needs Valkey, or Redis 7.2 or newer. Install one, or omit 'replicated' from --with.");
+                    "WAITAOF needs Valkey, or Redis 7.2 or newer. Install one, or omit 'waitaof' from --with.");
         }
         int port = workspace.ports().take(1 + replicas);
         for (int server = 0; server <= replicas; server++) {
-            processes.add(workspace.start("redis" + server, command(program.path(), port, server)));
+            processes.add(workspace.start("redis" + server, command(program.path(), port, server, persistence)));
         }
         processes.getFirst().await(READY_TIMEOUT, () -> replicasOnline(port) == replicas);
-        return ExternalStore.ofRedis(workspace, version(program, replicas, wait), processes, port, wait);
+        String version = "%s with %d replicas, `%s`%s"
+                .formatted(
+                        program.text(),
+                        replicas,
+                        persistence,
+                        wait == Wait.NOTHING ? "" : ", `" + wait.command() + "`");
+        return ExternalStore.ofRedis(workspace, version, processes, port, wait);
     }
 
     private static boolean hasWaitAof(Program program) {
@@ -70,10 +76,12 @@ public final class RedisStore {
                 .isPresent();
     }
 
-    private static List<String> command(Path program, int primary, int server) {
+    private static List<String> command(Path program, int primary, int server, String persistence) {
         List<String> command =
                 new ArrayList<>(List.of(program.toString(), "--port", Integer.toString(primary + server)));
-        command.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--appendonly", "yes", "--appendfsync", "always"));
+        command.addAll(
+                List.of("--bind", "127.0.0.1", "--save", "", "--appendonly", "yes", "--repl-diskless-sync-delay", "0"));
+        command.addAll(List.of(("--" + persistence).split(" ", -1)));
         if (server > 0) {
             command.addAll(List.of("--replicaof", "127.0.0.1", Integer.toString(primary)));
         }
@@ -89,13 +97,5 @@ public final class RedisStore {
                         .filter(line -> line.contains("state=online"))
                         .count()
                 : -1;
-    }
-
-    private static String version(Program program, int replicas, Wait wait) {
-        if (wait == Wait.DISKS) {
-            return "%s, writes acknowledged after `%s`".formatted(program.text(), wait.command());
-        }
-        return program.text() + (replicas == 0 ? " without replicas" : " with replicas that it does not wait for")
-                + ", `appendfsync always`";
     }
 }

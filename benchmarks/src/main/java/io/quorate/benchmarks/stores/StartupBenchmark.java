@@ -4,17 +4,24 @@ import io.quorate.acceptance.harness.ChildProcess;
 import io.quorate.acceptance.harness.RedisConnection;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Measures how long one process takes to start and to stop, and how much memory it needs while it is idle. */
 public final class StartupBenchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+    private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(20);
+    private static final Duration LOAD_POLL_INTERVAL = Duration.ofMillis(50);
     private static final String PASSWORD = "a password of the benchmark";
     private static final double MEBI = 1 << 20;
 
@@ -104,6 +111,51 @@ public final class StartupBenchmark {
             process.process().destroy();
             process.awaitSuccess(TIMEOUT);
             return new Run(writeMillis, cpuMillis, rss, anonymous, millisSince(stopNanos));
+        }
+    }
+
+    /**
+     * Lets Valkey save so many small strings, and returns the seconds from the launch until it, and then a node, serves them.
+     */
+    public static List<Double> takeOver(Workspace workspace, int keys, boolean hasTtls) {
+        int port = ServeStore.takePorts(workspace) + ServeStore.REDIS_OFFSET;
+        List<String> flags =
+                List.of("--port", "" + port, "--bind", "127.0.0.1", "--dir", "" + workspace.directory(), "--save", "");
+        List<String> valkey = List.of(RedisStore.program().path().toString());
+        List<Double> seconds = new ArrayList<>();
+        for (List<String> program :
+                List.of(valkey, valkey, List.of(QuorateStore.script().toString(), "redis-server"))) {
+            long startNanos = System.nanoTime();
+            try (ChildProcess server = workspace.start(
+                    "server", Stream.concat(program.stream(), flags.stream()).toList())) {
+                server.await(
+                        LOAD_TIMEOUT,
+                        LOAD_POLL_INTERVAL,
+                        () -> RedisStore.probe(port, "PING").equals("+PONG"));
+                seconds.add(millisSince(startNanos) / 1e3);
+                if (seconds.size() == 1) {
+                    fill(port, keys, hasTtls);
+                }
+                server.await(
+                        LOAD_TIMEOUT,
+                        LOAD_POLL_INTERVAL,
+                        () -> RedisStore.probe(port, "DBSIZE").equals(":" + keys));
+                server.process().destroyForcibly().onExit().join();
+            }
+        }
+        return seconds.subList(1, seconds.size());
+    }
+
+    private static void fill(int port, int keys, boolean hasTtls) {
+        String script =
+                "for i = 1, ARGV[1] do redis.call('SET', 'key:' .. i, 'value:' .. i%s) end return redis.status_reply('OK')"
+                        .formatted(hasTtls ? ", 'EX', 86400 + i * 7919 % 86400" : "");
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        try (RedisConnection connection = new RedisConnection(new Socket(), address, LOAD_TIMEOUT)) {
+            connection.call("EVAL", script, "0", "" + keys);
+            connection.call("SAVE");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 

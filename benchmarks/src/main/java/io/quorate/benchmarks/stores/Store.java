@@ -22,6 +22,11 @@ public interface Store extends AutoCloseable {
     /** Returns the address of a server, counted from 1, that accepts every request. A primary is the only such server. */
     InetSocketAddress address(int server);
 
+    /** Returns the number of servers that accept every request. */
+    default int servers() {
+        return 1;
+    }
+
     /** Connects to the first Redis server and selects database 1. */
     default Jedis connect() {
         return connect(1);

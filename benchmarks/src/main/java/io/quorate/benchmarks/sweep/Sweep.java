@@ -1,76 +1,96 @@
 package io.quorate.benchmarks.sweep;
 
 import io.quorate.benchmarks.report.Summary;
+import io.quorate.node.training.Connection;
+import io.quorate.node.training.Sample;
+import io.quorate.node.training.SampleClient;
+import io.quorate.node.training.Shape;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /** Runs the same batches of calls on Quorate and on Valkey in turn. */
 public final class Sweep implements AutoCloseable {
-    private static final int SMALL_SIZE = 10;
-
     /** A batch of slow calls is shortened, so that it takes about this long with its preparations. */
     private static final long BATCH_NANOS = 40_000_000;
 
     private static final int CALIBRATIONS = 2;
     private static final double NANOS_PER_MICRO = 1_000;
+    private static final double NANOS_PER_MILLI = 1_000_000;
 
-    /** One size of the data in one store. */
-    private record Target(Connection connection, Data data) {}
-
-    private record Pair(String size, Target quorate, Target valkey) {}
+    private record Pair(String size, SampleClient quorate, SampleClient valkey) {}
 
     private final List<Pair> pairs = new ArrayList<>();
-    private final List<String> failures = new ArrayList<>();
+    private final Set<String> failures = new LinkedHashSet<>();
     private final int maxCalls;
     private long seed;
 
     /** Loads the data into the databases 1 and 2 of both stores. */
     public Sweep(InetSocketAddress quorate, InetSocketAddress valkey, int largeSize, int maxCalls) throws IOException {
         this.maxCalls = maxCalls;
-        pairs.add(new Pair("small", load(quorate, 1, SMALL_SIZE), load(valkey, 1, SMALL_SIZE)));
-        pairs.add(new Pair("large", load(quorate, 2, largeSize), load(valkey, 2, largeSize)));
+        pairs.add(new Pair(
+                "small",
+                new SampleClient(quorate, 1, SampleClient.SMALL_SIZE),
+                new SampleClient(valkey, 1, SampleClient.SMALL_SIZE)));
+        pairs.add(new Pair("large", new SampleClient(quorate, 2, largeSize), new SampleClient(valkey, 2, largeSize)));
     }
 
-    private static Target load(InetSocketAddress address, int database, int size) throws IOException {
-        Target target = new Target(new Connection(address), new Data(database, size));
-        reset(target);
-        target.data().load(target.connection());
-        return target;
-    }
-
-    /** Ends subscriptions and watches. */
-    private static void reset(Target target) throws IOException {
-        target.connection()
-                .run(List.of(
-                        List.of("RESET"),
-                        List.of("SELECT", Integer.toString(target.data().database()))));
-    }
-
-    /** The calls of the last run that Valkey accepts and Quorate does not. */
+    /** The calls that Quorate has rejected. */
     public List<String> failures() {
         return List.copyOf(failures);
+    }
+
+    /** Times one call of each sample. The large data comes first, so that the small data has warmed nothing up for it. */
+    public List<FirstCall> firstCalls(List<Sample> samples) throws IOException {
+        List<FirstCall> calls = new ArrayList<>();
+        for (Pair pair : pairs.reversed()) {
+            for (Sample sample : samples) {
+                if (sample.isSized() || pair.equals(pairs.getFirst())) {
+                    firstCall(pair, sample).ifPresent(calls::add);
+                }
+            }
+        }
+        return calls;
+    }
+
+    private Optional<FirstCall> firstCall(Pair pair, Sample sample) throws IOException {
+        seed++;
+        OptionalDouble valkey;
+        try {
+            valkey = OptionalDouble.of(pair.valkey().nanos(sample, Shape.ALONE, 1, seed) / NANOS_PER_MILLI);
+        } catch (Connection.ErrorReply unknown) {
+            valkey = OptionalDouble.empty();
+        }
+        try {
+            double millis = pair.quorate().nanos(sample, Shape.ALONE, 1, seed) / NANOS_PER_MILLI;
+            return Optional.of(new FirstCall(sample.call(), sample.isSized() ? pair.size() : "", millis, valkey));
+        } catch (Connection.ErrorReply failed) {
+            failures.add("%s (%s, first): %s".formatted(sample.call(), pair.size(), failed.getMessage()));
+            return Optional.empty();
+        }
     }
 
     /** @param notes receives the calls that Valkey rejects */
     public List<Row> run(List<Sample> samples, List<Shape> shapes, int rounds, Consumer<String> notes)
             throws IOException {
-        failures.clear();
         List<Row> rows = new ArrayList<>();
-        for (Sample sample : samples) {
+        for (Sample sample :
+                samples.stream().filter(each -> !each.needsModule()).toList()) {
             for (Pair pair : sample.isSized() ? pairs : pairs.subList(0, 1)) {
                 try {
-                    nanos(pair.valkey(), sample, Shape.ALONE, 1);
+                    pair.valkey().nanos(sample, Shape.ALONE, 1, seed);
                 } catch (Connection.ErrorReply unknown) {
                     notes.accept("Valkey rejects " + sample.call() + ": " + unknown.getMessage());
                     break;
                 }
                 for (Shape shape : shapes) {
-                    if (!sample.isDirect() || shape == Shape.ALONE || shape == Shape.PIPELINE) {
+                    if (sample.allows(shape)) {
                         measure(pair, sample, shape, rounds).ifPresent(rows::add);
                     }
                 }
@@ -90,8 +110,8 @@ public final class Sweep implements AutoCloseable {
             List<Double> valkey = new ArrayList<>();
             for (int round = 0; round < rounds; round++) {
                 seed++;
-                own.add(nanos(pair.quorate(), sample, shape, calls) / NANOS_PER_MICRO / calls);
-                valkey.add(nanos(pair.valkey(), sample, shape, calls) / NANOS_PER_MICRO / calls);
+                own.add(pair.quorate().nanos(sample, shape, calls, seed) / NANOS_PER_MICRO / calls);
+                valkey.add(pair.valkey().nanos(sample, shape, calls, seed) / NANOS_PER_MICRO / calls);
             }
             return Optional.of(new Row(
                     sample.call(),
@@ -112,35 +132,18 @@ public final class Sweep implements AutoCloseable {
         for (int step = 0; step < CALIBRATIONS && (step == 0 || calls > 1); step++) {
             seed++;
             long startNanos = System.nanoTime();
-            nanos(pair.quorate(), sample, shape, calls);
-            nanos(pair.valkey(), sample, shape, calls);
+            pair.quorate().nanos(sample, shape, calls, seed);
+            pair.valkey().nanos(sample, shape, calls, seed);
             calls = Math.clamp(calls * BATCH_NANOS / (System.nanoTime() - startNanos), 1, maxCalls);
         }
         return calls;
     }
 
-    private long nanos(Target target, Sample sample, Shape shape, int calls) throws IOException {
-        try {
-            for (String preparation : sample.preparations()) {
-                target.connection().run(expand(target, preparation, calls));
-            }
-            return shape.nanos(target.connection(), expand(target, sample.call(), calls));
-        } finally {
-            reset(target);
-        }
-    }
-
-    private List<List<String>> expand(Target target, String template, int calls) {
-        return IntStream.range(0, calls)
-                .mapToObj(call -> target.data().expand(template, call, seed))
-                .toList();
-    }
-
     @Override
     public void close() throws IOException {
         for (Pair pair : pairs) {
-            pair.quorate().connection().close();
-            pair.valkey().connection().close();
+            pair.quorate().close();
+            pair.valkey().close();
         }
     }
 }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
@@ -33,27 +34,15 @@ public final class Content {
 
     private final byte[] text;
     private final int restBytes;
-    private final int firstKey;
 
     /** @param valueBytes the size of every value, at least {@link #STAMP_BYTES} */
     public Content(int valueBytes) {
-        this(valueBytes, 0);
-    }
-
-    /** @param firstKey see {@link #firstKey()} */
-    public Content(int valueBytes, int firstKey) {
-        this.firstKey = firstKey;
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
         restBytes = valueBytes - STAMP_BYTES;
         text = new byte[(1 << OFFSET_BITS) + restBytes];
         for (int i = 0; i < text.length; i++) {
             text[i] = LETTERS[random.nextInt(LETTERS.length)];
         }
-    }
-
-    /** What the Redis protocol adds to the number of a key, so that values of several sizes can share a database. */
-    int firstKey() {
-        return firstKey;
     }
 
     public int valueBytes() {
@@ -65,7 +54,7 @@ public final class Content {
         digits(out, key, KEY_DIGITS);
     }
 
-    private static void digits(ByteBuffer out, int number, int count) {
+    static void digits(ByteBuffer out, int number, int count) {
         int end = out.position() + count;
         int left = number;
         for (int at = end - 1; at >= end - count; at--) {
@@ -89,6 +78,17 @@ public final class Content {
         return new String(out.array(), StandardCharsets.US_ASCII);
     }
 
+    /** Returns a JSON document of about the size of a value. It has spaces, as Python writes them, and a list first. */
+    public String document() {
+        SplittableRandom random = new SplittableRandom(0);
+        var json = new StringJoiner(", ", "{\"items\": [", "], \"owner\": {\"name\": \"Ada\"}, \"visits\": 0}");
+        while (json.length() < valueBytes()) {
+            json.add("{\"id\": \"%x\", \"price\": %s.99, \"sold\": true}"
+                    .formatted(random.nextLong(), random.nextInt(100)));
+        }
+        return json.toString();
+    }
+
     /** Returns a field or member of a collection: the number as 16 hexadecimal digits. */
     public static String member(long number) {
         return HexFormat.of().toHexDigits(number);
@@ -101,7 +101,7 @@ public final class Content {
     }
 
     /** Returns a key as text. */
-    static String key(int key) {
+    public static String key(int key) {
         ByteBuffer out = ByteBuffer.allocate(KEY_BYTES);
         key(out, key);
         return new String(out.array(), StandardCharsets.US_ASCII);

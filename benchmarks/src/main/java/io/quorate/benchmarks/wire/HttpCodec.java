@@ -1,14 +1,15 @@
 package io.quorate.benchmarks.wire;
 
+import static io.quorate.benchmarks.wire.RedisCodec.bytes;
+
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 
 /** The HTTP/1.1 API of a worker at {@code /kv}. Responses must have a Content-Length. */
 public final class HttpCodec implements Codec {
     private static final byte[] GET = bytes("GET /kv/");
     private static final byte[] GET_END = bytes(" HTTP/1.1\r\nHost: localhost\r\n\r\n");
     private static final byte[] PUT = bytes("PUT /kv/");
-    private static final byte[] LENGTH = bytes("content-length:");
+    private static final byte[] LENGTH = bytes("content-length: ");
     private static final int STATUS_AT = "HTTP/1.1 ".length();
     private static final int OVERHEAD_BYTES = 2_048;
     private static final int NOT_FOUND = 404;
@@ -22,10 +23,6 @@ public final class HttpCodec implements Codec {
         this.content = content;
         this.putEnd = bytes(" HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/octet-stream\r\nContent-Length: "
                 + content.valueBytes() + "\r\n\r\n");
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     @Override
@@ -76,9 +73,7 @@ public final class HttpCodec implements Codec {
         } else if (status == NOT_FOUND) {
             responses.done(completed++, Content.NO_STAMP);
         } else {
-            byte[] message = new byte[bodyBytes];
-            in.get(body, message);
-            responses.failed(completed++, status + " " + new String(message, StandardCharsets.UTF_8));
+            responses.failed(completed++, status + " " + RedisCodec.text(in, body, body + bodyBytes));
         }
     }
 
@@ -94,7 +89,7 @@ public final class HttpCodec implements Codec {
                 return at + 1;
             }
             if (isLength(in, lineBegin, at)) {
-                bodyBytes = number(in, lineBegin + LENGTH.length, at);
+                bodyBytes = RedisCodec.number(in, lineBegin + LENGTH.length);
             }
             lineBegin = at + 1;
         }
@@ -106,22 +101,11 @@ public final class HttpCodec implements Codec {
             return false;
         }
         for (int i = 0; i < LENGTH.length; i++) {
-            // Setting bit 0x20 lowercases letters; the dash and the colon already have it.
+            // Setting bit 0x20 lowercases letters; the dash, the colon and the space already have it.
             if ((in.get(begin + i) | 0x20) != LENGTH[i]) {
                 return false;
             }
         }
         return true;
-    }
-
-    private static int number(ByteBuffer in, int begin, int end) {
-        int number = 0;
-        for (int at = begin; at < end; at++) {
-            int digit = in.get(at) - '0';
-            if (digit >= 0 && digit <= 9) {
-                number = number * 10 + digit;
-            }
-        }
-        return number;
     }
 }

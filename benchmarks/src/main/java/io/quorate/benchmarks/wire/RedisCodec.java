@@ -16,6 +16,11 @@ public final class RedisCodec implements Codec {
     /** The limiter's window in milliseconds. */
     private static final byte[] LIMITER_END = bytes("\r\n$5\r\n60000\r\n");
 
+    private static final byte[] ZADD = bytes("*4\r\n$4\r\nZADD\r\n$6\r\nscores\r\n$7\r\n");
+    private static final int SCORE_DIGITS = 7;
+    private static final int MIN_SCORE = 1_000_000;
+    private static final byte[] KEY_LENGTH = bytes("\r\n$16\r\n");
+
     private static final byte[] LINE_END = bytes("\r\n");
     private static final int OVERHEAD_BYTES = 160;
     private static final int INCOMPLETE = -1;
@@ -50,7 +55,7 @@ public final class RedisCodec implements Codec {
         this.valueLength = bytes("\r\n$" + content.valueBytes() + "\r\n");
     }
 
-    private static byte[] bytes(String text) {
+    static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -87,7 +92,7 @@ public final class RedisCodec implements Codec {
     @Override
     public void get(ByteBuffer out, int key) {
         out.put(GET);
-        Content.key(out, content.firstKey() + key);
+        Content.key(out, key);
         out.put(LINE_END);
     }
 
@@ -95,16 +100,15 @@ public final class RedisCodec implements Codec {
     public void put(ByteBuffer out, int key, long stamp) {
         switch (write) {
             case SET -> set(out, key, stamp);
-            case SET_OR_GET -> {
-                if (stamp % 2 == 0) {
-                    set(out, key, stamp);
-                } else {
-                    get(out, key);
-                }
-            }
             case LIMITER -> {
                 Content.key(out.put(LIMITER_START), key);
                 out.put(LIMITER_END);
+            }
+            case ZADD -> {
+                int score = MIN_SCORE + (int) ((Content.scatter(stamp) >>> Integer.SIZE) % (9 * MIN_SCORE));
+                Content.digits(out.put(ZADD), score, SCORE_DIGITS);
+                Content.key(out.put(KEY_LENGTH), key);
+                out.put(LINE_END);
             }
             case TRANSFER ->
                 out.put(command("MULTI"))
@@ -126,7 +130,7 @@ public final class RedisCodec implements Codec {
     }
 
     private void set(ByteBuffer out, int key, long stamp) {
-        Content.key(out.put(SET), content.firstKey() + key);
+        Content.key(out.put(SET), key);
         content.value(out.put(valueLength), stamp);
         out.put(LINE_END);
     }
@@ -153,7 +157,7 @@ public final class RedisCodec implements Codec {
                     throw new IllegalStateException("Cannot set up a connection: " + text(in, begin, end));
                 }
                 prefaceReplies--;
-            } else if (kind == '$' && (write == RedisWrite.SET || write == RedisWrite.SET_OR_GET)) {
+            } else if (kind == '$' && write == RedisWrite.SET) {
                 responses.done(completed++, Content.stampAt(in, lineEnd, number(in, begin + 1)));
             } else {
                 line(in, begin, lineEnd, responses);

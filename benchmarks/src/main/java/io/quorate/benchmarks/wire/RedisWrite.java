@@ -6,12 +6,12 @@ import io.quorate.core.Checksums;
 /** The command that a {@link RedisCodec} sends for a write. */
 public enum RedisWrite {
     SET("+"),
-    /** {@code SET}, with a {@code GET} in the place of every second write. */
-    SET_OR_GET("+"),
     /** {@code EVALSHA} of {@link #LIMITER_SCRIPT}. */
     LIMITER("*::"),
     /** A transaction that moves one unit between two keys of different partitions. */
     TRANSFER("+++*::"),
+    /** Gives a member of one sorted set a random score. */
+    ZADD(":"),
     MSET("+"),
     /** A read, which takes the place of the write. */
     MGET("*" + "$".repeat(RedisWrite.KEYS_PER_COMMAND));

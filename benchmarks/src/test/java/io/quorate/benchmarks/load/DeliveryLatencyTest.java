@@ -49,7 +49,7 @@ class DeliveryLatencyTest {
                             DeliveryLatency.Kind.PUBLISH,
                             (InetSocketAddress) first.getLocalSocketAddress(),
                             (InetSocketAddress) second.getLocalSocketAddress())
-                    .run(new Timing(Duration.ZERO, Duration.ZERO, 0), MeasurementListener.NONE);
+                    .run(new Timing(Duration.ZERO, Duration.ZERO), MeasurementListener.NONE);
         }
     }
 

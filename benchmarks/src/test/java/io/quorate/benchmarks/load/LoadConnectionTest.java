@@ -26,7 +26,6 @@ class LoadConnectionTest {
                 SocketChannel channel = SocketChannel.open(silent.getLocalSocketAddress())) {
             channel.setOption(StandardSocketOptions.SO_SNDBUF, 128 << 10).configureBlocking(false);
             LoadConnection connection = new LoadConnection(
-                    0,
                     (InetSocketAddress) silent.getLocalSocketAddress(),
                     channel.register(selector, SelectionKey.OP_READ),
                     new Load(Action.PUT, 1, 1000),

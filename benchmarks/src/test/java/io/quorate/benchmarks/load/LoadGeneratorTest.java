@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class LoadGeneratorTest {
     private static final int KEYS = 500;
     private static final Content CONTENT = new Content(20);
-    private static final Timing SHORT = new Timing(Duration.ofMillis(50), Duration.ofMillis(200), 0);
+    private static final Timing SHORT = new Timing(Duration.ofMillis(50), Duration.ofMillis(200));
 
     @Test
     void everyWorkloadCompletesAndIsReadBack() throws IOException {
@@ -40,28 +40,6 @@ class LoadGeneratorTest {
     }
 
     @Test
-    void anOpenLoopSendsAtTheConfiguredRate() throws IOException {
-        try (LoopbackStore store = LoopbackStore.honest()) {
-            Timing paced = new Timing(Duration.ZERO, Duration.ofSeconds(20), 1_000);
-            LoadResult result = generator(store.address())
-                    .run(new Load(Action.PUT, 8, 1), paced, MeasurementListener.until(() -> store.commands() > 500));
-            assertThat(store.commands()).isGreaterThan(500);
-            assertThat(result.seconds()).isGreaterThanOrEqualTo(0.5);
-        }
-    }
-
-    @Test
-    void openLoopLatencyIncludesQueueingTime() throws IOException {
-        try (LoopbackStore store = LoopbackStore.honest()) {
-            Timing tooFast = new Timing(Duration.ofMillis(50), Duration.ofMillis(200), 10_000_000);
-            LoadResult result =
-                    generator(store.address()).run(new Load(Action.PUT, 8, 1), tooFast, MeasurementListener.NONE);
-
-            assertThat(result.latency().p50()).isGreaterThan(10_000);
-        }
-    }
-
-    @Test
     void aListenerCanStopALoadEarly() throws IOException {
         MeasurementListener atOnce = new MeasurementListener() {
             @Override
@@ -70,7 +48,7 @@ class LoadGeneratorTest {
             }
         };
         try (LoopbackStore store = LoopbackStore.honest()) {
-            Timing anHour = new Timing(Duration.ZERO, Duration.ofHours(1), 0);
+            Timing anHour = new Timing(Duration.ZERO, Duration.ofHours(1));
             assertThat(generator(store.address())
                             .run(new Load(Action.PUT, 2, 1), anHour, atOnce)
                             .seconds())

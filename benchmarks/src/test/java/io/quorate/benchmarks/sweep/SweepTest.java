@@ -2,30 +2,21 @@ package io.quorate.benchmarks.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.redis.command.CommandSpec;
-import io.quorate.resp.command.CommandTable;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class SweepTest {
     @Test
-    void everyCommandHasASampleOrAReason() {
-        assertThat(Stream.concat(Sample.all().stream().map(Sample::command).distinct(), Sample.omitted().stream()))
-                .containsExactlyInAnyOrderElementsOf(
-                        CommandTable.all().stream().map(CommandSpec::name).toList());
-    }
+    void aFirstCallMayTakeFiveTimesAsLongPlus30Milliseconds() {
+        String report = FirstCall.report(List.of(
+                new FirstCall("within", "large", 79, OptionalDouble.of(10)),
+                new FirstCall("module", "small", 20, OptionalDouble.empty()),
+                new FirstCall("slow", "small", 36, OptionalDouble.of(1))));
 
-    @Test
-    void aPreparationHasTheRandomKeysOfItsCall() {
-        Data data = new Data(1, 1_000);
-        Sample sample = Sample.parse("DEL 2*key{n} ; MSET 2*key{n},{i}");
-
-        List<String> call = data.expand(sample.call(), 7, 1);
-
-        assertThat(call.get(1)).matches("key\\d+").isNotEqualTo(call.get(2));
-        assertThat(data.expand(sample.preparations().getFirst(), 7, 1))
-                .containsExactly("MSET", call.get(1), "7", call.get(2), "7");
+        assertThat(report)
+                .containsSubsequence("`slow` | small | **36.0** | 1.0 | 35 |", "| 79.0 | 10.0 | 80 |", "| 20.0 | | |")
+                .endsWith("Of 2 first calls that both stores have, 1, in bold, miss their goal.");
     }
 
     @Test

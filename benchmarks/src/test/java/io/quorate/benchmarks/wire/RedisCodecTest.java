@@ -66,6 +66,18 @@ class RedisCodecTest {
     }
 
     @Test
+    void zaddGivesAMemberAnotherScoreEachTime() {
+        ByteBuffer out = ByteBuffer.allocate(1_000);
+        RedisCodec codec = new RedisCodec(CONTENT, Wait.NOTHING, RedisWrite.ZADD, 0, 1);
+        codec.put(out, 7, 255);
+        codec.put(out, 7, 256);
+
+        String command = "\\*4 \\$4 ZADD \\$6 scores \\$7 %s \\$16 key-000000000007 ";
+        assertThat(FragmentedResponses.text(out).replace("\r\n", " "))
+                .matches(command.formatted("([1-9]\\d{6})") + command.formatted("(?!\\1)[1-9]\\d{6}"));
+    }
+
+    @Test
     void aRejectedPrefaceEndsTheRun() {
         RedisCodec codec = new RedisCodec(CONTENT, Wait.NOTHING, RedisWrite.SET, 1, 1);
         codec.writePreface(ByteBuffer.allocate(1_000));

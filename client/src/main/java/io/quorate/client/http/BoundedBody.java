@@ -1,10 +1,10 @@
 package io.quorate.client.http;
 
 import io.quorate.api.Bytes;
-import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
 final class BoundedBody implements BodySubscriber<WireReply> {
     private final ResponseInfo head;
     private final int maxBytes;
+    private final long announcedBytes;
     private final CompletableFuture<WireReply> body = new CompletableFuture<>();
-    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private byte[] received = new byte[0];
+    private int length;
     private @Nullable Subscription subscription;
 
     BoundedBody(ResponseInfo head, int maxBytes) {
         this.head = head;
         this.maxBytes = maxBytes;
+        this.announcedBytes = head.headers().firstValueAsLong("Content-Length").orElse(0);
     }
 
     @Override
@@ -41,14 +44,23 @@ final class BoundedBody implements BodySubscriber<WireReply> {
             if (body.isDone()) {
                 return;
             }
-            if (buffer.remaining() > maxBytes - received.size()) {
+            if (announcedBytes > maxBytes || buffer.remaining() > maxBytes - length) {
                 tooLarge();
             } else {
-                byte[] chunk = new byte[buffer.remaining()];
-                buffer.get(chunk);
-                received.writeBytes(chunk);
+                append(buffer);
             }
         }
+    }
+
+    /** A body of the announced length is copied once, into an array of its size. */
+    private void append(ByteBuffer buffer) {
+        int end = length + buffer.remaining();
+        if (end > received.length) {
+            long wanted = announcedBytes >= end ? announcedBytes : Math.max(end, 2L * length);
+            received = Arrays.copyOf(received, (int) Math.min(maxBytes, wanted));
+        }
+        buffer.get(received, length, end - length);
+        length = end;
     }
 
     private void tooLarge() {
@@ -65,7 +77,7 @@ final class BoundedBody implements BodySubscriber<WireReply> {
 
     @Override
     public void onComplete() {
-        body.complete(new WireReply.Response(
-                head.statusCode(), head.headers()::firstValue, Bytes.wrap(received.toByteArray())));
+        body.complete(
+                new WireReply.Response(head.statusCode(), head.headers()::firstValue, Bytes.wrap(received, 0, length)));
     }
 }

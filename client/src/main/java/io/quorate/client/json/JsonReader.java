@@ -117,6 +117,12 @@ public final class JsonReader {
     private String string() throws MalformedException {
         at++;
         int from = at;
+        for (char c = peek(); c >= ' ' && c != '\\'; c = peek()) {
+            at++;
+            if (c == '"') {
+                return text.substring(from, at - 1);
+            }
+        }
         StringBuilder unescaped = new StringBuilder();
         while (peek() != '"') {
             char c = text.charAt(at);
@@ -179,7 +185,7 @@ public final class JsonReader {
     }
 
     private void skipSpace() {
-        while (at < text.length() && " \t\n\r".indexOf(text.charAt(at)) >= 0) {
+        while (at < text.length() && text.charAt(at) <= ' ' && " \t\n\r".indexOf(text.charAt(at)) >= 0) {
             at++;
         }
     }

@@ -166,9 +166,7 @@ public final class WriteReplies {
         int acks = count(body, "acks");
         int replicas = count(body, "replicas");
         int quorum = count(body, "quorum");
-        return acks > 0 && replicas > 0 && quorum > 0
-                ? Optional.of(new Copies(acks, replicas, quorum))
-                : Optional.empty();
+        return replicas > 0 && quorum > 0 ? Optional.of(new Copies(acks, replicas, quorum)) : Optional.empty();
     }
 
     private static int count(Json body, String name) {

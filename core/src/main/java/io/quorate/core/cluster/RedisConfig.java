@@ -16,8 +16,13 @@ import java.util.stream.Stream;
  * @param limits in the order of their databases. An entry for the sharded database, which has no limit, is the {@link #defaultLimit}.
  */
 public record RedisConfig(
-        boolean profile, int database, boolean redeliver, boolean allowFlush, List<SizeLimit> limits) {
-    public static final RedisConfig NONE = new RedisConfig(false, 0, false, false, List.of());
+        boolean profile,
+        int database,
+        boolean redeliver,
+        boolean allowFlush,
+        List<SizeLimit> limits,
+        Durabilities durability) {
+    public static final RedisConfig NONE = new RedisConfig(false, 0, false, false, List.of(), Durabilities.NONE);
 
     /** Redis has the databases 0 to 15 by default, so no application uses this one. */
     private static final int PROFILE_DATABASE = 16;
@@ -37,7 +42,8 @@ public record RedisConfig(
         if (isOn == profile) {
             return this;
         }
-        return new RedisConfig(isOn, !isOn ? 0 : database == 0 ? PROFILE_DATABASE : database, isOn, isOn, limits);
+        return new RedisConfig(
+                isOn, !isOn ? 0 : database == 0 ? PROFILE_DATABASE : database, isOn, isOn, limits, durability);
     }
 
     public RedisConfig withDatabase(Optional<Integer> sharded) {
@@ -52,7 +58,8 @@ public record RedisConfig(
                 newDatabase.orElse(database),
                 redelivers.orElse(redeliver),
                 allowsFlush.orElse(allowFlush),
-                limits);
+                limits,
+                durability);
     }
 
     /** Replaces the limit of a database, or the default. One of 0 bytes removes it, but the default keeps its policy. */
@@ -68,7 +75,58 @@ public record RedisConfig(
                         .filter(each ->
                                 each.maxBytes() > 0 || (each.database().isSharded() && !each.equals(NO_DEFAULT)))
                         .sorted(Comparator.comparing(SizeLimit::database))
-                        .toList());
+                        .toList(),
+                durability);
+    }
+
+    public RedisConfig withoutLimits() {
+        return new RedisConfig(profile, database, redeliver, allowFlush, List.of(), durability);
+    }
+
+    /** Gives a database a durability of its own, or the default if that is empty. */
+    public RedisConfig withDurability(Database target, Optional<Durability> own) {
+        return with(durability.with(target, own));
+    }
+
+    public RedisConfig withDefaultDurability(Durability byDefault) {
+        return with(new Durabilities(byDefault, durability.durable(), durability.relaxed()));
+    }
+
+    public RedisConfig with(Durabilities next) {
+        return new RedisConfig(profile, database, redeliver, allowFlush, limits, next);
+    }
+
+    /** Allocates nothing. */
+    public boolean isRelaxed(Database target) {
+        return durability.of(target) == Durability.RELAXED;
+    }
+
+    public boolean hasRelaxed() {
+        return durability.byDefault() == Durability.RELAXED
+                || !durability.relaxed().isEmpty();
+    }
+
+    /** Returns the numbers of the relaxed databases, in order. */
+    public List<Integer> relaxedNumbers() {
+        return Database.ALL.stream()
+                .filter(this::isRelaxed)
+                .map(numbering()::number)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the same with ranges, for example {@code 1,3-255}. */
+    public String relaxedRanges() {
+        List<Integer> numbers = relaxedNumbers();
+        StringBuilder text = new StringBuilder();
+        for (int number : numbers) {
+            if (!numbers.contains(number - 1)) {
+                text.append(text.isEmpty() ? "" : ",").append(number);
+            } else if (!numbers.contains(number + 1)) {
+                text.append('-').append(number);
+            }
+        }
+        return text.toString();
     }
 
     /** Redis's {@code maxmemory} and its policy: the limit of each single-partition database that has none of its own. */
@@ -78,7 +136,8 @@ public record RedisConfig(
 
     /** The feature level from which a cluster can store these settings. */
     public int level() {
-        return limits.stream().mapToInt(limit -> limit.policy().level()).reduce(FeatureLevel.OLDEST_PEER, Math::max);
+        int least = durability.equals(Durabilities.NONE) ? FeatureLevel.OLDEST_PEER : FeatureLevel.V0_7;
+        return limits.stream().mapToInt(limit -> limit.policy().level()).reduce(least, Math::max);
     }
 
     /** Replaces the parts of the default limit that are present. */

@@ -79,9 +79,8 @@ public final class CompactSize {
     public static long ofElement(Element element, long length) {
         List<Bytes> parts = element.parts();
         long size = switch (element.kind()) {
-            case FIELD, VALUE, MEMBER ->
-                parts.stream().mapToLong(CompactSize::ofString).sum();
-            case EXPIRING_FIELD -> ofString(parts.get(0)) + ofString(parts.get(1));
+            case VALUE, MEMBER -> ofString(parts.getFirst());
+            case FIELD, EXPIRING_FIELD -> ofString(parts.get(0)) + ofString(parts.get(1));
             case SCORED_MEMBER ->
                 ofString(parts.getFirst()) + Short.BYTES + (length > MAX_PACKED_MEMBERS ? SKIP_LIST_BYTES : 0);
             case ENTRY ->

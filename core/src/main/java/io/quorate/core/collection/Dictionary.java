@@ -84,19 +84,20 @@ public final class Dictionary {
         return Optional.of(before);
     }
 
-    /** Adds or replaces fields; see {@link Tree#putAll}. */
+    /** Adds, replaces or removes fields; see {@link Tree#putAll}. */
     public <T> void putAll(List<T> elements, Function<T, Item> toItem, BiConsumer<Bytes, Bytes> replaced) {
         int next = 0;
         while (next < elements.size() && (!isHashed || elements.size() == 1)) {
             Item item = toItem.apply(elements.get(next++));
-            put(item.key(), item.value()).ifPresent(before -> replaced.accept(item.key(), before));
+            (item.isRemoval() ? remove(item.key()) : put(item.key(), item.value()))
+                    .ifPresent(before -> replaced.accept(item.key(), before));
         }
         if (next < elements.size()) {
             tree.putAll(
                     elements.subList(next, elements.size()),
                     element -> {
                         Item item = toItem.apply(element);
-                        admit(item.key());
+                        admit(item.isRemoval() ? Bytes.EMPTY : item.key());
                         return hashed(item);
                     },
                     (key, before) -> replaced.accept(key.view(HASH_BYTES, key.length()), before));
@@ -159,6 +160,11 @@ public final class Dictionary {
         Bytes before = tree.root().value(index);
         tree.removeRange(index, index + 1L);
         return Optional.of(before);
+    }
+
+    /** Removes fields, and passes on each that existed with its value; see {@link Tree#putAll}. */
+    public void removeAll(List<Bytes> fields, BiConsumer<Bytes, Bytes> removed) {
+        putAll(fields, Item::removal, removed);
     }
 
     /** Returns fields and their values by position; see {@link Tree#range}. */

@@ -50,6 +50,15 @@ public final class DictionaryReader {
             item = hasNext ? rest.next() : item;
             return hasNext;
         }
+
+        /** Advances to a key that is not less than the previous one, and returns its value. */
+        Optional<Bytes> find(Bytes key) {
+            int order = item.key().compareTo(key);
+            while (order < 0 && advance()) {
+                order = item.key().compareTo(key);
+            }
+            return order == 0 ? Optional.of(item.value()) : Optional.empty();
+        }
     }
 
     private DictionaryReader() {}
@@ -88,23 +97,35 @@ public final class DictionaryReader {
         }
     }
 
+    /** Visits the fields from position {@code from} to {@code to}, exclusive, that the other has too. */
+    public static void visitCommon(Dictionary source, long from, long to, Dictionary other, Consumer<Bytes> visitor) {
+        source.tree.pages.admit(to - from);
+        Iterator<Item> items = new TreeReader(source.tree, from, to);
+        int prefix = source.isHashed() ? Dictionary.HASH_BYTES : 0;
+        Function<Bytes, Optional<Bytes>> byKey = source.isHashed() && merges(other, to - from)
+                ? new Cursor(0, ascending(other))::find
+                : key -> other.get(key.view(prefix, key.length()));
+        PageUnavailable.forEach(() -> items, item -> {
+            if (byKey.apply(item.key()).isPresent()) {
+                visitor.accept(keep(source, item.key(), prefix));
+            }
+        });
+    }
+
     /**
      * Returns a function like {@link Dictionary#get} for {@code count} distinct fields, which must be in the order of
      * the dictionary that they come from. If they are many, that one is hashed, and they are merged with the source.
      */
     public static Function<Bytes, Optional<Bytes>> lookup(Dictionary source, long count) {
-        if (count < MIN_MERGED_LOOKUPS || source.size() == 0 || source.size() > count * ITEMS_PER_DESCENT) {
+        if (!merges(source, count)) {
             return source::get;
         }
         Cursor cursor = new Cursor(0, ascending(source));
-        return field -> {
-            Bytes key = Dictionary.hashed(field);
-            int order = cursor.item.key().compareTo(key);
-            while (order < 0 && cursor.advance()) {
-                order = cursor.item.key().compareTo(key);
-            }
-            return order == 0 ? Optional.of(cursor.item.value()) : Optional.empty();
-        };
+        return field -> cursor.find(Dictionary.hashed(field));
+    }
+
+    private static boolean merges(Dictionary source, long lookups) {
+        return lookups >= MIN_MERGED_LOOKUPS && source.size() > 0 && source.size() <= lookups * ITEMS_PER_DESCENT;
     }
 
     private static int compare(Cursor one, Cursor other) {

@@ -68,6 +68,10 @@ final class Page {
         return content.at(0) == 0;
     }
 
+    boolean isEmpty() {
+        return content.length() == FIRST_OFFSET;
+    }
+
     int entries() {
         if (entries == UNCOUNTED) {
             int count = cursorIndex;
@@ -89,7 +93,7 @@ final class Page {
     }
 
     /** Returns where an entry starts, or the end of the page for the index after the last. */
-    private int offset(int index) {
+    int offset(int index) {
         if (index != cursorIndex) {
             boolean isAhead = index > cursorIndex;
             int at = isAhead ? cursorOffset : FIRST_OFFSET;
@@ -279,16 +283,6 @@ final class Page {
             index++;
         }
         return moveCursor(index, at);
-    }
-
-    /** Appends the entries from {@code from} to {@code to}, exclusive, to a page that is being built. */
-    void copyTo(BytePacker packer, int from, int to) {
-        packer.raw(content, offset(from), offset(to));
-    }
-
-    /** Like {@link #copyTo}, for all entries from {@code from} on. Returns the built page. */
-    Page finish(BytePacker packer, int from) {
-        return new Page(packer.raw(content, offset(from), content.length()).toBytes());
     }
 
     /** Returns this page with other entries in place of those from {@code from} to {@code to}. */

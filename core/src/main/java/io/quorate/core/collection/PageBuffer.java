@@ -22,7 +22,8 @@ final class PageBuffer {
         boolean isChanged;
 
         /** The key from which the page was read, unless it will get another. */
-        @Nullable Bytes key;
+        @Nullable
+        Bytes key;
 
         Slot(Page page, @Nullable Bytes key) {
             this.page = page;
@@ -56,6 +57,7 @@ final class PageBuffer {
 
     /** @param id empty if the collection has no stored pages */
     PageBuffer(CollectionType type, PageSource source, Bytes id, long nextNumber, long overflows) {
+        source.countOpened();
         this.overflows = overflows;
         this.evictable = source.bounds().bufferedPages() == Integer.MAX_VALUE ? null : new LinkedHashSet<>();
         this.type = type;
@@ -86,12 +88,14 @@ final class PageBuffer {
         return evictable == null;
     }
 
-    @Nullable Page tryRead(long number) {
+    @Nullable
+    Page tryRead(long number) {
         return tryRead(number, true);
     }
 
     /** @param readsChunks false to treat a page that is stored in chunks as unavailable */
-    @Nullable Page tryRead(long number, boolean readsChunks) {
+    @Nullable
+    Page tryRead(long number, boolean readsChunks) {
         Slot slot = slots().get(number);
         slot = slot == null ? load(number, readsChunks) : slot;
         if (slot == null) {
@@ -107,7 +111,8 @@ final class PageBuffer {
     }
 
     /** Like {@link #tryRead}, for a walk over many pages. Where memory is bounded, they displace no others. */
-    @Nullable Page tryReadOnce(long number) {
+    @Nullable
+    Page tryReadOnce(long number) {
         if (keepsAll() || slots().containsKey(number)) {
             return tryRead(number);
         }

@@ -66,8 +66,8 @@ public final class StoredCollection {
                 pages,
                 first,
                 type == CollectionType.STRING ? Tree.UNCOUNTED : length,
-                isRecord ? INLINE_RECORD_BYTES : Tree.LEAF_BYTES);
-        this.secondary = new Tree(pages, second, Tree.UNCOUNTED, Tree.LEAF_BYTES);
+                isRecord ? INLINE_RECORD_BYTES : Tree.PAGE_BYTES);
+        this.secondary = new Tree(pages, second, Tree.UNCOUNTED, Tree.PAGE_BYTES);
         this.dictionary = new Dictionary(isRecord ? primary : secondary, isHashed);
     }
 

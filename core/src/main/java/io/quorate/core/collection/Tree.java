@@ -21,9 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Tree {
 
     /** A larger page is split, if it has enough entries. Every change logs a page of each level, so pages are small. */
-    static final int LEAF_BYTES = 512;
-
-    static final int INTERIOR_BYTES = 256;
+    static final int PAGE_BYTES = 512;
 
     /** A removal of fewer items frees their pages itself, which costs less than a garbage record. */
     private static final int MIN_DETACHED_ITEMS = 128;
@@ -51,7 +49,8 @@ public final class Tree {
         final List<Item> items;
         int removed;
 
-        @Nullable Bytes previous;
+        @Nullable
+        Bytes previous;
 
         boolean isFirst = true;
         boolean isLast = true;
@@ -94,7 +93,7 @@ public final class Tree {
         return root;
     }
 
-    /** Takes the result of a {@link TreeBuilder} or {@link TreeMerger}. */
+    /** Takes the result of a {@link TreeBuilder}. */
     void root(Page built) {
         root = built;
         size = UNCOUNTED;
@@ -260,8 +259,8 @@ public final class Tree {
     }
 
     /**
-     * Has the effect of a {@link #put} of each element, but rewrites each page once for many of them. If it throws, the
-     * tree must not be used any longer.
+     * Has the effect of a {@link #put} or a {@linkplain Item#removal removal} for each element, but descends to each page
+     * once for many of them. If it throws, the tree must not be used any longer.
      *
      * @param replaced gets the key and the previous value of an item. Of a repeated key, it may get only the first
      */
@@ -278,13 +277,13 @@ public final class Tree {
     /** Adds values without keys at one end, each further out than the one before. It descends once for each leaf. */
     public void push(boolean isAtStart, List<Bytes> values) {
         for (int next = 0; next < values.size(); ) {
-            List<Item> items = new ArrayList<>(Math.min(values.size() - next, LEAF_BYTES));
+            List<Item> items = new ArrayList<>(Math.min(values.size() - next, PAGE_BYTES));
             long bytes = 0;
             do {
                 pages.admitCopy(0);
                 bytes += 1L + BytePacker.sizeOf(values.get(next));
                 items.add(new Item(Bytes.EMPTY, values.get(next++)));
-            } while (next < values.size() && bytes + 1 + BytePacker.sizeOf(values.get(next)) < LEAF_BYTES);
+            } while (next < values.size() && bytes + 1 + BytePacker.sizeOf(values.get(next)) < PAGE_BYTES);
             apply(new Edit(0, isAtStart ? items.reversed() : items), isAtStart ? 0 : size());
         }
     }
@@ -306,7 +305,7 @@ public final class Tree {
     }
 
     void growRoot(Growth growth) {
-        while (root.bytes() > (root.isLeaf() ? inlineBytes : INTERIOR_BYTES) && canSplit(root)) {
+        while (root.bytes() > (root.isLeaf() ? inlineBytes : PAGE_BYTES) && canSplit(root)) {
             List<Item> children = split(Bytes.EMPTY, root, growth).stream()
                     .map(part -> reference(part.separator(), pages.add(part.page()), part.page()))
                     .toList();
@@ -340,21 +339,24 @@ public final class Tree {
                     : page.splice(index, index + edit.removed, edit.items);
         }
         edit.isLast &= page.isLast(index);
-        long number = page.child(index);
-        Page before = pages.read(number);
+        Page before = pages.read(page.child(index));
         Page after = edit(before, position - start, edit);
-        if (after == before) {
-            return page;
+        return after == before
+                ? page
+                : replaceChild(page, index, before, after, edit.items.size() - edit.removed, edit.growth());
+    }
+
+    /** Writes a child that has gained so many items, and returns its parent. */
+    Page replaceChild(Page parent, int index, Page before, Page after, long added, Growth growth) {
+        if (mustSplit(after)) {
+            return parent.splice(index, index + 1, store(parent, index, before, after, growth));
         }
-        if (!mustSplit(after)) {
-            pages.write(number, after);
-            return edit.removed == 1 ? page : page.withCount(index, page.count(index) + edit.items.size());
-        }
-        return page.splice(index, index + 1, store(page, index, before, after, edit.growth()));
+        pages.write(parent.child(index), after);
+        return added == 0 ? parent : parent.withCount(index, parent.count(index) + added);
     }
 
     /** Writes a child, in parts if it is too large, and returns the entries for its parent. */
-    List<Item> store(Page parent, int index, Page before, Page after, Growth growth) {
+    private List<Item> store(Page parent, int index, Page before, Page after, Growth growth) {
         long number = parent.child(index);
         List<SplitPage> parts = split(parent.key(index), after, growth);
         boolean keepsLast =
@@ -375,10 +377,6 @@ public final class Tree {
         return Page.reference(separator, number, page.count());
     }
 
-    static int maxBytes(Page page) {
-        return page.isLeaf() ? LEAF_BYTES : INTERIOR_BYTES;
-    }
-
     private static int minEntries(Page page) {
         return page.isLeaf() ? 1 : 2;
     }
@@ -388,7 +386,7 @@ public final class Tree {
     }
 
     private static boolean mustSplit(Page page) {
-        return page.bytes() > maxBytes(page) && canSplit(page);
+        return page.bytes() > PAGE_BYTES && canSplit(page);
     }
 
     private static List<SplitPage> split(Bytes separator, Page page, Growth growth) {
@@ -396,9 +394,9 @@ public final class Tree {
             return List.of(new SplitPage(separator, page));
         }
         int wanted = switch (growth) {
-            case START -> page.entriesBefore(page.bytes() - maxBytes(page) + 1);
+            case START -> page.entriesBefore(page.bytes() - PAGE_BYTES + 1);
             case MIDDLE -> page.entriesBefore(page.bytes() / 2);
-            case END -> page.entriesBefore(maxBytes(page) + 1) - 1;
+            case END -> page.entriesBefore(PAGE_BYTES + 1) - 1;
         };
         int cut = Math.clamp(wanted, minEntries(page), page.entries() - minEntries(page));
         Page right = page.slice(cut, page.entries());
@@ -445,10 +443,10 @@ public final class Tree {
     }
 
     /** Replaces the root after a removal, and drops the levels that have only one child. */
-    private void shrinkTo(Page newRoot, long removed) {
+    void shrinkTo(Page newRoot, long removed) {
         root = newRoot;
         size -= size == UNCOUNTED ? 0 : removed;
-        if (!root.has(0)) {
+        if (root.isEmpty()) {
             root = Page.EMPTY;
         }
         while (!root.isLeaf() && root.isLast(0)) {

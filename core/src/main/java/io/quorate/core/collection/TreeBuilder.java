@@ -87,7 +87,7 @@ public final class TreeBuilder {
         if (open.isEmpty()) {
             open.add(newPage(0, Bytes.EMPTY, Math.max(tree.inlineBytes, 1 + bytes)));
         } else if (open.getFirst().bytes + (long) bytes > open.getFirst().capacity) {
-            int leafBytes = ++leaves < ORDINARY_LEAVES ? Tree.LEAF_BYTES : LARGE_LEAF_BYTES;
+            int leafBytes = ++leaves < ORDINARY_LEAVES ? Tree.PAGE_BYTES : LARGE_LEAF_BYTES;
             advance(0, Tree.shortestSeparator(lastKey, key), Math.max(leafBytes, 1 + bytes));
         }
         open.getFirst().add(key, value, 1);
@@ -109,12 +109,12 @@ public final class TreeBuilder {
     /** Replaces the open page of a level with an empty one, and likewise its parent if that is full. */
     private void advance(int height, Bytes separator, int capacity) {
         if (height == open.size() - 1) {
-            open.add(newPage(height + 1, Bytes.EMPTY, Tree.INTERIOR_BYTES));
+            open.add(newPage(height + 1, Bytes.EMPTY, Tree.PAGE_BYTES));
         }
         close(height);
         OpenPage parent = open.get(height + 1);
         if (parent.entries > 1 && parent.bytes + REFERENCE_BYTES + (long) separator.length() >= parent.capacity) {
-            advance(height + 1, separator, Tree.INTERIOR_BYTES);
+            advance(height + 1, separator, Tree.PAGE_BYTES);
         }
         OpenPage next = newPage(height, separator, capacity);
         if (height > 0) {

@@ -22,27 +22,35 @@ final class TreeCutter {
 
     Page cutAll(Page page, long start, List<Long> positions) {
         pages.admitCopy(page.bytes());
-        List<Item> kept = new ArrayList<>();
-        List<Integer> changed = new ArrayList<>();
-        for (int index = 0, next = 0; page.has(index); index++) {
-            long count = page.isLeaf() ? 1 : page.count(index);
-            int first = next;
-            while (next < positions.size() && positions.get(next) < start + count) {
-                next++;
+        if (page.isLeaf()) {
+            BytePacker kept = new BytePacker(page.bytes());
+            int copied = 0;
+            for (long position : positions) {
+                kept.raw(page.content, copied, page.offset((int) (position - start)));
+                copied = page.offset((int) (position - start) + 1);
             }
-            if (next == first) {
-                kept.add(new Item(page.key(index), page.value(index)));
-            } else if (next - first < count) {
-                Page child = cutAll(pages.read(page.child(index)), start, positions.subList(first, next));
-                pages.write(page.child(index), child);
-                changed.add(kept.size());
-                kept.add(Tree.reference(page.key(index), page.child(index), child));
-            } else if (!page.isLeaf()) {
-                free(page.child(index), page.height() - 1);
-            }
-            start += count;
+            return Page.of(kept.raw(page.content, copied, page.bytes()).toBytes());
         }
-        Page result = Page.ofHeight(page.height()).splice(0, 0, kept);
+        Page result = page;
+        List<Integer> changed = new ArrayList<>();
+        for (int from = 0, to = 0, dropped = 0; from < positions.size(); from = to) {
+            long first = start + page.seek(positions.get(from) - start);
+            int index = page.cursor() - dropped;
+            long count = result.count(index);
+            long number = result.child(index);
+            while (to < positions.size() && positions.get(to) < first + count) {
+                to++;
+            }
+            if (to - from < count) {
+                pages.write(number, cutAll(pages.read(number), first, positions.subList(from, to)));
+                result = result.withCount(index, count - (to - from));
+                changed.add(index);
+            } else {
+                free(number, page.height() - 1);
+                result = result.splice(index, index + 1, List.of());
+                dropped++;
+            }
+        }
         for (int index : changed.reversed()) {
             result = mergeIfSmall(result, index);
         }
@@ -126,15 +134,15 @@ final class TreeCutter {
     }
 
     /** Merging is optional, so it is skipped if the neighbor is not available. */
-    private Page mergeIfSmall(Page parent, int index) {
+    Page mergeIfSmall(Page parent, int index) {
         Page child = pages.tryRead(parent.child(index), false);
-        if (child == null || child.bytes() >= Tree.maxBytes(child) / MIN_FILL_DIVISOR) {
+        if (child == null || child.bytes() >= Tree.PAGE_BYTES / MIN_FILL_DIVISOR) {
             return parent;
         }
         for (int left = Math.max(0, index - 1); left <= index && left + 1 < parent.entries(); left++) {
             Page one = pages.tryRead(parent.child(left), false);
             Page other = pages.tryRead(parent.child(left + 1), false);
-            if (one != null && other != null && one.bytes() + other.bytes() <= Tree.maxBytes(one)) {
+            if (one != null && other != null && one.bytes() + other.bytes() <= Tree.PAGE_BYTES) {
                 Page merged = one.concat(other.isLeaf() ? other : other.withFirstKey(parent.key(left + 1)));
                 pages.write(parent.child(left), merged);
                 pages.free(parent.child(left + 1));

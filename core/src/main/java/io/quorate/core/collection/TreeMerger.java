@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Puts many items into a {@link Tree} in sorted batches, each of which rewrites a page once. */
+/** Puts or removes many items of a {@link Tree} in sorted batches, each of which descends to a page once. */
 final class TreeMerger {
 
     /** Fewer items are put one by one. */
@@ -22,6 +22,9 @@ final class TreeMerger {
     private final List<Item> batch = new ArrayList<>();
     private final List<PageUnavailable> misses = new ArrayList<>();
 
+    /** By how many items the current batch has grown the tree so far. */
+    private long added;
+
     /** @param replaced see {@link Tree#putAll} */
     TreeMerger(Tree tree, BiConsumer<Bytes, Bytes> replaced) {
         this.tree = tree;
@@ -32,7 +35,7 @@ final class TreeMerger {
     <T> void putAll(List<T> elements, Function<T, Item> toItem) {
         PageUnavailable.forEach(elements, element -> {
             Item item = toItem.apply(element);
-            boolean isSmall = (long) item.key().length() + item.value().length() <= Tree.LEAF_BYTES;
+            boolean isSmall = (long) item.key().length() + item.value().length() <= Tree.PAGE_BYTES;
             if (isSmall && elements.size() >= MIN_BATCH_ITEMS) {
                 batch.add(item);
                 if (batch.size() == MAX_BATCH_ITEMS) {
@@ -40,7 +43,8 @@ final class TreeMerger {
                 }
             } else {
                 putBatch();
-                tree.put(item.key(), item.value()).ifPresent(before -> replaced.accept(item.key(), before));
+                (item.isRemoval() ? tree.remove(item.key()) : tree.put(item.key(), item.value()))
+                        .ifPresent(before -> replaced.accept(item.key(), before));
             }
         });
         putBatch();
@@ -64,7 +68,9 @@ final class TreeMerger {
         long copies = 3L * Page.bytesOf(ascending) + (long) Tree.ITEM_HEAP_BYTES * ascending.size();
         pages.hold(copies);
         misses.clear();
-        tree.root(merge(tree.root(), ascending));
+        added = 0;
+        Page root = merge(tree.root(), ascending);
+        tree.shrinkTo(root, -added);
         tree.growRoot(Tree.Growth.MIDDLE);
         pages.hold(-copies);
         if (!misses.isEmpty()) {
@@ -79,40 +85,68 @@ final class TreeMerger {
     /** Returns the page with ascending items. It leaves out those of missing pages, so that the source records all. */
     private Page merge(Page page, List<Item> items) {
         pages.admitCopy(page.bytes());
-        BytePacker packer = new BytePacker(page.bytes() + Page.bytesOf(page.isLeaf() ? items : List.of()))
-                .bigEndian(page.height(), 1);
-        // A second cursor, so that both only move forward.
-        Page source = Page.of(page.content);
-        int copied = 0;
+        if (page.isLeaf()) {
+            return mergeLeaf(page, items);
+        }
+        Page result = page;
         for (int from = 0, to; from < items.size(); from = to) {
-            Item first = items.get(from);
-            int index = page.search(first.key());
+            int index = result.search(items.get(from).key());
             to = from + 1;
-            while (!page.isLeaf()
-                    && to < items.size()
-                    && page.covers(index, items.get(to).key())) {
+            while (to < items.size() && result.covers(index, items.get(to).key())) {
                 to++;
             }
-            source.copyTo(packer, copied, index);
-            copied = page.isLeaf() && !page.hasKeyAt(index, first.key()) ? index : index + 1;
-            if (page.isLeaf()) {
-                if (copied > index) {
-                    replaced.accept(first.key(), page.value(index));
-                }
-                packer.string(first.key()).string(first.value());
-                continue;
-            }
-            Page before = pages.tryRead(page.child(index));
-            if (before == null) {
+            Page child = pages.tryRead(result.child(index));
+            if (child == null) {
                 misses.add(pages.unavailable());
-                copied = index;
-                continue;
-            }
-            Page after = merge(before, items.subList(from, to));
-            for (Item child : tree.store(page, index, before, after, Tree.Growth.MIDDLE)) {
-                packer.string(child.key()).string(child.value());
+            } else {
+                result = mergeChild(result, index, child, items.subList(from, to));
             }
         }
-        return source.finish(packer, copied);
+        return result;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private Page mergeChild(Page parent, int index, Page before, List<Item> items) {
+        long addedBefore = added;
+        Page after = merge(before, items);
+        long growth = added - addedBefore;
+        if (after == before) {
+            return parent;
+        } else if (after.isEmpty()) {
+            pages.free(parent.child(index));
+            return parent.splice(index, index + 1, List.of());
+        }
+        Page result = tree.replaceChild(parent, index, before, after, growth, Tree.Growth.MIDDLE);
+        return growth < 0 ? new TreeCutter(pages).mergeIfSmall(result, index) : result;
+    }
+
+    private Page mergeLeaf(Page leaf, List<Item> items) {
+        BytePacker packer = null;
+        int copied = 0;
+        for (Item item : items) {
+            int index = leaf.search(item.key());
+            Bytes before = leaf.hasKeyAt(index, item.key()) ? leaf.value(index) : null;
+            if (before != null) {
+                replaced.accept(item.key(), before);
+            }
+            if (before == null ? item.isRemoval() : !item.isRemoval() && before.equals(item.value())) {
+                continue;
+            }
+            int start = leaf.offset(index);
+            int end = before == null ? start : leaf.offset(index + 1);
+            if (packer == null) {
+                // The size is exact for a single item, which saves a copy.
+                packer = new BytePacker(leaf.bytes() - (end - start) + (item.isRemoval() ? 0 : Page.bytesOf(items)));
+            }
+            packer.raw(leaf.content, copied, start);
+            if (!item.isRemoval()) {
+                packer.string(item.key()).string(item.value());
+            }
+            copied = end;
+            added += (item.isRemoval() ? 0 : 1) - (before == null ? 0 : 1);
+        }
+        return packer == null
+                ? leaf
+                : Page.of(packer.raw(leaf.content, copied, leaf.bytes()).toBytes());
     }
 }

@@ -114,7 +114,7 @@ public final class ControllerCore {
      * @param rules other than the standard ones only if the simulation injects a bug
      */
     public ControllerCore(ControllerSettings settings, UUID newCluster, ControllerRules rules) {
-        this(settings, new NewCluster(newCluster, Optional.empty()), rules);
+        this(settings, new NewCluster(newCluster, Optional.empty(), Optional.empty()), rules);
     }
 
     public ControllerCore(ControllerSettings settings, NewCluster newCluster, ControllerRules rules) {
@@ -181,7 +181,9 @@ public final class ControllerCore {
             settingsChecked = true;
             settings.conflict(state.settings().get())
                     .ifPresent(line -> effects.accept(new ControllerEffect.SettingsConflict(line)));
-            settings.superseded(state.settings().get())
+            Stream.concat(
+                            settings.superseded(state.settings().get()).stream(),
+                            newCluster.superseded(state.redisConfig()).stream())
                     .forEach(line -> effects.accept(new Log(Log.Severity.WARNING, line)));
         }
     }

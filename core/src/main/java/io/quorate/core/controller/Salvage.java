@@ -189,6 +189,10 @@ final class Salvage {
                 .ifPresent(settings -> warnings.add(
                         "Recent changes to settings, drains and users may be lost. The cluster continues" + " with "
                                 + settings.replicas() + " replicas and a write quorum of " + writeQuorum() + "."));
+        if (state.redisConfig().hasRelaxed()) {
+            warnings.add("It continues with these relaxed databases: "
+                    + state.redisConfig().relaxedRanges() + ".");
+        }
         if (accessVersion() > state.access().version()) {
             warnings.add("Workers have newer users, roles or tokens than this controller. Its older rules"
                     + " replace them, with security "

@@ -4,6 +4,7 @@ import io.quorate.core.controller.Redundancy.Node;
 import io.quorate.core.controller.Redundancy.Quorum;
 import io.quorate.core.controller.state.ClusterSettings;
 import io.quorate.core.controller.state.ClusterState;
+import io.quorate.core.key.Database;
 import io.quorate.core.port.Survival;
 import io.quorate.core.port.Survival.Failures;
 import java.util.ArrayList;
@@ -38,7 +39,19 @@ final class SurvivalReport {
     }
 
     Survival survival() {
-        return new Survival(text() + ".", available, durable);
+        return new Survival(text() + "." + relaxed(), available, durable);
+    }
+
+    private String relaxed() {
+        int count = state.redisConfig().relaxedNumbers().size();
+        return count == 0
+                ? ""
+                : (count == 1
+                                ? " Database %s is relaxed, so a power failure may lose its last second%s."
+                                : " Databases %s are relaxed, so a power failure may lose their last second%s.")
+                        .formatted(
+                                state.redisConfig().relaxedRanges(),
+                                count < Database.COUNT ? "; the others are durable" : "");
     }
 
     private String text() {

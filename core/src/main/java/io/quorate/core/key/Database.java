@@ -35,6 +35,8 @@ public record Database(int code) implements Comparable<Database> {
     /** Begins the prefixes of all those. */
     public static final Bytes COMMON_PREFIX = Bytes.utf8("{redis:");
 
+    private static final long COMMON_WORD = COMMON_PREFIX.wordAt(0, COMMON_PREFIX.length());
+
     static final Bytes ESCAPE = Bytes.utf8("\0quorate-key\0");
 
     private static final Bytes[] PREFIXES = IntStream.range(0, COUNT)
@@ -49,14 +51,15 @@ public record Database(int code) implements Comparable<Database> {
 
     /** Returns the database of a stored key, a stored prefix or a page. */
     public static Database of(Bytes stored) {
-        if (!stored.startsWith(COMMON_PREFIX)) {
+        int at = COMMON_PREFIX.length();
+        if (stored.length() <= at || stored.wordAt(0, at) != COMMON_WORD) {
             return SHARDED;
         }
         int code = 0;
-        for (int at = COMMON_PREFIX.length(); at < stored.length() && code < COUNT && isDigit(stored.at(at)); at++) {
+        for (; at < stored.length() - 1 && code < COUNT && isDigit(stored.at(at)); at++) {
             code = 10 * code + stored.at(at) - '0';
         }
-        return code < COUNT && stored.startsWith(PREFIXES[code]) ? ALL.get(code) : SHARDED;
+        return code < COUNT && stored.at(at) == '}' && PREFIXES[code].length() == at + 1 ? ALL.get(code) : SHARDED;
     }
 
     private static boolean isDigit(byte character) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Entry {
     /**
-     * Describes changes that only set or delete keys, pages and retry records. A follower applies them from the encoding.
+     * Describes changes that only set or delete keys, pages and retry records. A replica applies them from the encoding.
      *
      * @param start the position of the first change, from the start of the encoding
      * @param dataBytes the size of their keys and values
@@ -107,7 +107,7 @@ public final class Entry {
         return decoded;
     }
 
-    /** Null unless the entry was read from an encoding with only plain changes. */
+    /** Null unless the entry has a cached encoding with only plain changes. */
     public @Nullable Plain plain() {
         return plain;
     }
@@ -121,9 +121,10 @@ public final class Entry {
         return encoding;
     }
 
-    /** An entry has exactly one encoding, so concurrent calls are harmless. */
-    public void cacheEncoding(Bytes encoded) {
+    /** Call it before the entry is shared. */
+    public void cacheEncoding(Bytes encoded, @Nullable Plain ofEncoding) {
         encoding = encoded;
+        plain = ofEncoding;
     }
 
     @Override

@@ -62,6 +62,9 @@ public final class Replication {
     /** The log matches the leader's up to {@code index}, as established by appends of this term, and is durable. */
     public record Appended(int partition, long term, Member from, long index, long appliedIndex) implements Reply {}
 
+    /** Like {@link Appended}, for entries that are not synced yet. Only partitions with a relaxed database have it. */
+    public record Written(int partition, long term, Member from, long index) implements Reply {}
+
     /** How far the follower's store is behind. It precedes each acknowledgement, until it has been 0 once. */
     public record Backlog(int partition, long term, Member from, int percent) implements Reply {}
 

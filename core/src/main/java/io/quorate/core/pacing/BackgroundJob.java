@@ -15,7 +15,9 @@ public enum BackgroundJob {
     /** Compacts what has been deleted. */
     RECLAMATION(9, 4, 1),
     /** Fills the record cache or a key filter, which also make flushes faster. */
-    PREWARMING(3, 4, 1);
+    PREWARMING(3, 4, 1),
+    /** Runs sample commands after a start. The compiler catches up during its pauses. */
+    WARM_UP(1, 4, 1);
 
     private final int pauseFactor;
     private final int starvedSlowdown;

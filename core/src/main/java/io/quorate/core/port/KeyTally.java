@@ -66,19 +66,21 @@ public final class KeyTally {
 
     /** @param compactBytes the record's {@link #compactBytes}, if {@code encoded} has only its length and metadata */
     public void add(Space space, Bytes key, Bytes encoded, int sign, OptionalLong compactBytes) {
+        Record record = RecordCodecV1.view(encoded);
+        long bytes = !isCompact
+                ? (long) key.length() + encoded.length()
+                : compactBytes.isPresent() ? compactBytes.getAsLong() : compactBytes(space, key, record.value());
+        add(space, key, record, bytes, sign);
+    }
+
+    /** @param bytes the size that it counts with */
+    public void add(Space space, Bytes key, Record record, long bytes, int sign) {
         Sums sums = of(Database.of(key));
-        sums.bytes += sign
-                * (isCompact
-                        ? compactBytes.orElseGet(() -> compactBytes(
-                                space, key, RecordCodecV1.view(encoded).value()))
-                        : (long) key.length() + encoded.length());
+        sums.bytes += sign * bytes;
         if (space == Space.KEYS && Key.isKey(key)) {
             sums.keys += sign;
-            boolean expires = RecordCodecV1.dueMillis(encoded) != Record.NEVER
-                    && RecordCodecV1.view(encoded).expiresMillis() != Record.NEVER;
-            sums.expiring += expires ? sign : 0;
-        } else if (space == Space.KEYS
-                && InternalRecord.isMarker(key, RecordCodecV1.view(encoded).value())) {
+            sums.expiring += record.expiresMillis() == Record.NEVER ? 0 : sign;
+        } else if (space == Space.KEYS && InternalRecord.isMarker(key, record.value())) {
             sums.markers += sign;
         }
     }

@@ -80,6 +80,9 @@ public interface KeyValueStore extends AutoCloseable {
         return Optional.of(new Stored(read(partition, space, key)));
     }
 
+    /** Asks to keep the replica's records in memory for some minutes, as a read does. It must not block. */
+    default void expectReads(int partition) {}
+
     /** Runs on any thread, and must not block. */
     default CacheUsage cacheUsage() {
         return CacheUsage.NONE;

@@ -11,6 +11,7 @@ import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.message.ClientReply;
@@ -93,6 +94,11 @@ public interface WorkerService {
     /** Returns the cluster's feature level, as far as this worker knows it. */
     default int level() {
         return FeatureLevel.CURRENT;
+    }
+
+    /** Returns the cluster's Redis settings, as this worker applies them. */
+    default RedisConfig redisConfig() {
+        return RedisConfig.NONE;
     }
 
     /** Whether Redis commands on keys may run, because the worker knows which database a number stands for. */

@@ -78,9 +78,9 @@ public final class Budget {
         /** What the regular expressions of one command take at worst. */
         PATTERN_STEPS(WORK_THRESHOLD, MAX_WORK, "the regular expressions of a command can take at most %s steps"),
         /** The pages of collections that are read or missed, each counted once. */
-        PAGES(2_048),
+        PAGES(4_096),
         /** The pages that are written or freed. */
-        CHANGED_PAGES(2_048),
+        CHANGED_PAGES(4_096),
         /** The small pages and elements that are copied in order to find or change them, counted each time. */
         EDITED_BYTES(4 << 20),
         /** The elements of a list that one command compares. */

@@ -37,6 +37,9 @@ public interface CommandEngine {
 
         Reads reads(Arguments command);
 
+        /** Whether it adds elements to one collection, whose key is its first argument, and has a short reply. */
+        boolean addsElements(Arguments command);
+
         /** Whether it may read pages. */
         boolean usesCollections();
 
@@ -90,7 +93,8 @@ public interface CommandEngine {
     }
 
     /** Returns null for a command that is unknown, or one of the {@link InternalCommands}. It does not allocate. */
-    @Nullable Signature signature(Arguments command);
+    @Nullable
+    Signature signature(Arguments command);
 
     /** Returns empty if the command does not wait, or if its timeout is invalid. */
     Optional<BlockingCommand> blocking(Arguments command);

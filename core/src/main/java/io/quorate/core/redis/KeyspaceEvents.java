@@ -16,6 +16,8 @@ import java.util.Optional;
  */
 public record KeyspaceEvents(String flags, long version) {
 
+    private static final Bytes CHANNEL_PREFIX = Bytes.utf8("__key");
+
     public static final KeyspaceEvents NONE = new KeyspaceEvents("", 0);
 
     public static final char GENERIC = 'g';
@@ -75,6 +77,11 @@ public record KeyspaceEvents(String flags, long version) {
 
     public boolean has(char flag) {
         return flags.indexOf(flag) >= 0;
+    }
+
+    /** Whether a message is on a channel of the keyspace notifications. */
+    public static boolean includes(Publication message) {
+        return message.channel().startsWith(CHANNEL_PREFIX);
     }
 
     /** Returns the keyspace notifications for an event on a stored key. Each port replaces the code in their channels. */

@@ -38,6 +38,9 @@ public final class PageOverlay implements PageSource, PageSink {
     /** Pages as the partition stores them, or empty if it has not supplied them. The least recently used is first. */
     private final SequencedMap<Bytes, Bytes> cached = new LinkedHashMap<>(16, 0.75f, true);
 
+    /** The collections that were opened. The first keeps its own pages, unless memory is bounded. */
+    private int opened;
+
     private long cachedBytes;
     private long readPages;
     private long freedPages;
@@ -53,6 +56,7 @@ public final class PageOverlay implements PageSource, PageSink {
     PageOverlay reset(PartitionView newPartition, Budget newBudget) {
         partition = newPartition;
         budget = newBudget;
+        opened = 0;
         return isUsed ? new PageOverlay(partition, budget) : this;
     }
 
@@ -73,7 +77,8 @@ public final class PageOverlay implements PageSource, PageSink {
         if (content == null && budget.charge(0) && budget.admit(Usage.PAGES, ++readPages)) {
             content = partition.collectionPage(pageKey).orElse(Bytes.EMPTY);
             hasMissed |= content.isEmpty();
-            if (content.length() < uncachedBytes) {
+            if (content.length() < uncachedBytes
+                    && (opened > 1 || content.isEmpty() || !bounds().equals(Bounds.NONE))) {
                 cache(pageKey, content);
             }
             budget.countRead(content.length(), type);
@@ -90,6 +95,11 @@ public final class PageOverlay implements PageSource, PageSink {
             cachedBytes -= PAGE_HEAP_BYTES + cached.pollFirstEntry().getValue().length();
         }
         budget.retain(cachedBytes - before);
+    }
+
+    @Override
+    public void countOpened() {
+        opened++;
     }
 
     @Override

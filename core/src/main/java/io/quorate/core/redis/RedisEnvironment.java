@@ -4,6 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
 import io.quorate.api.Record;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Numbering;
@@ -23,6 +24,11 @@ public interface RedisEnvironment {
     /** Returns a compiled script; empty if it is not cached and has no source, or does not compile. */
     default Optional<ScriptEngine.Program> program(RedisBatch.Script script) {
         return Optional.empty();
+    }
+
+    /** The cluster's settings, as last reported by a controller. */
+    default RedisConfig config() {
+        return RedisConfig.NONE;
     }
 
     /** For the numbers in errors. Any thread may ask. */

@@ -7,18 +7,28 @@ import java.util.List;
 public sealed interface RedisOutcome {
 
     /**
-     * The first atomic commands have run, and their changes are committed. The others have not run and never will.
+     * The first atomic commands have run, and their changes are committed or, in a relaxed database, released. The others
+     * have not run and never will.
      *
      * @param replies one for each of those atomic commands, at least one
-     * @param acks the replicas known to have the changes on disk, including the leader; 0 if there are no changes
+     * @param acks the replicas known to have the changes, including the leader; 0 if there are no changes
      * @param publishedIndex the last log entry in which the atomic commands published a message; 0 if there is none
      * @param isRetry as in the attempt that produced this outcome
+     * @param relaxedTerm the leader's term if the replicas may not have synced the changes; otherwise 0
      * @param waitedNanos how long a blocking command has waited; set by the gateway
      */
-    record Done(List<Reply> replies, int acks, long publishedIndex, boolean isRetry, long waitedNanos)
+    record Done(List<Reply> replies, int acks, long publishedIndex, boolean isRetry, long relaxedTerm, long waitedNanos)
             implements RedisOutcome {
         public Done(List<Reply> replies, int acks, long publishedIndex, boolean isRetry) {
-            this(replies, acks, publishedIndex, isRetry, 0);
+            this(replies, acks, publishedIndex, isRetry, 0, 0);
+        }
+
+        public Done with(List<Reply> others) {
+            return new Done(others, acks, publishedIndex, isRetry, relaxedTerm, waitedNanos);
+        }
+
+        public Done waited(long nanos) {
+            return new Done(replies, acks, publishedIndex, isRetry, relaxedTerm, nanos);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.quorate.core.replica;
 
+import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.message.Directive;
 import io.quorate.core.message.DirectiveReply;
 import io.quorate.core.message.PartitionReport;
 import io.quorate.core.message.Replication;
+import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.replica.context.Effect;
 import io.quorate.core.replica.context.LongTask;
 import io.quorate.core.replica.context.WorkerContext;
@@ -44,6 +46,8 @@ public final class ReplicaRoles implements Replica.Role {
     private final WorkerContext context;
     private final WorkerResources worker;
     private @Nullable Leader leader;
+    private Directive.@Nullable Lead led;
+    private @Nullable ReplicaMeta loading;
     private long storedBytes;
 
     public ReplicaRoles(RecoveredReplica recovered, WorkerResources worker, Responder responder) {
@@ -108,9 +112,52 @@ public final class ReplicaRoles implements Replica.Role {
                 && !replica.isInstalling();
         if (accepted) {
             leader = new Leader(replica, worker, indexes, directive);
+            led = directive;
             leader.start();
             context.reports.changed(partition);
         }
+    }
+
+    /**
+     * Makes the records that a load of Redis's files has staged in the store the replica's state (ADR 116). A leader without
+     * peers commits by itself, so to the protocol this is an entry that is committed and trimmed at once. Any later peer
+     * therefore gets a snapshot. The leader starts again, because it caches facts about the state.
+     *
+     * @return false, without any change, unless the replica is such a leader
+     */
+    public boolean installLoaded(long keys) {
+        if (leader == null
+                || !leader.isEstablished()
+                || !leader.quorum.term.peers().isEmpty()) {
+            return false;
+        }
+        depose();
+        loading = new ReplicaMeta(
+                partition,
+                replica.generation() + 1,
+                true,
+                replica.term(),
+                new LogPosition(replica.term(), replica.log.last().index() + 1),
+                replica.clock.next(),
+                replica.clock.offset(),
+                0);
+        replica.installing();
+        replica.store.submit(new Effect.InstallSnapshot(partition, context.nextTransfer(), loading));
+        context.redis().changed(Math.clamp(keys, 0, Integer.MAX_VALUE));
+        return true;
+    }
+
+    /** A snapshot has become the stored state. */
+    public void installed(long transfer) {
+        if (loading == null || led == null) {
+            receiver.installed(transfer);
+        } else {
+            replica.installed(loading, false);
+            loading = null;
+            lead(led);
+            fencing.poll();
+        }
+        verification.poll();
     }
 
     /** Adopts the fence's term, and replies once no leader of an older term can still be serving. */
@@ -153,6 +200,15 @@ public final class ReplicaRoles implements Replica.Role {
         }
         Invariants.check(leader == null, "two leaders in one term");
         return true;
+    }
+
+    @Override
+    public void written() {
+        if (leader != null) {
+            leader.quorum.relaxed.advance();
+        } else {
+            follower.acknowledgeWritten();
+        }
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Durabilities;
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.RedisConfig;
@@ -68,12 +70,24 @@ public final class Codecs {
             f.field(LONG, SizeLimit::maxBytes),
             f.field(Codec.enumeration("eviction policy", 0, List.of(SizeLimit.Policy.values())), SizeLimit::policy)));
 
-    public static final Codec<RedisConfig> REDIS_CONFIG = Codec.record(f -> new RedisConfig(
-            f.field(FLAG, RedisConfig::profile),
-            f.field(INT, RedisConfig::database),
-            f.field(FLAG, RedisConfig::redeliver),
-            f.field(FLAG, RedisConfig::allowFlush),
-            f.field(Codec.list(Database.COUNT, SIZE_LIMIT), RedisConfig::limits)));
+    private static final Codec<Durabilities> DURABILITIES = record(f -> new Durabilities(
+            f.field(Codec.enumeration("durability", 0, List.of(Durability.values())), Durabilities::byDefault),
+            f.field(list(Database.COUNT, DATABASE), Durabilities::durable),
+            f.field(list(Database.COUNT, DATABASE), Durabilities::relaxed)));
+
+    /** In the first byte, 1 stands for the profile, and 2 for durabilities at the end, which need feature level 8. */
+    public static final Codec<RedisConfig> REDIS_CONFIG = Codec.record(f -> {
+        int flags = f.field(
+                Codec.enumeration("form of Redis settings", 0, List.of(0, 1, 2, 3)),
+                config -> (config.profile() ? 1 : 0) | (config.durability().equals(Durabilities.NONE) ? 0 : 2));
+        return new RedisConfig(
+                (flags & 1) != 0,
+                f.field(INT, RedisConfig::database),
+                f.field(FLAG, RedisConfig::redeliver),
+                f.field(FLAG, RedisConfig::allowFlush),
+                f.field(Codec.list(Database.COUNT, SIZE_LIMIT), RedisConfig::limits),
+                f.fieldIf((flags & 2) != 0, DURABILITIES, RedisConfig::durability, Durabilities.NONE));
+    });
 
     public static final Codec<List<KeyCounts>> KEY_COUNTS = list(
             Database.COUNT,

@@ -58,18 +58,24 @@ public final class EntryCodecV1 {
     private static final int MAX_BYTES_PER_CHAR = 3;
 
     /** Longer encodings are not cached, because they would double the memory of entries that are in flight. */
-    private static final int MAX_CACHED_BYTES = 256 << 10;
+    private static final int MAX_CACHED_BYTES = 1 << 20;
 
     /** Above this average size of its changes, encoding an entry costs no more than copying its encoding. */
     private static final int MAX_CACHED_BYTES_PER_CHANGE = 8 << 10;
 
     private EntryCodecV1() {}
 
-    private static boolean isWorthCaching(Entry entry, int encodedBytes) {
-        return encodedBytes <= MAX_CACHED_BYTES
-                && encodedBytes
-                        <= MAX_CACHED_BYTES_PER_CHANGE
-                                * Math.max(1, entry.changes().size());
+    /** Encodes a new entry once for the disk, the followers and the memtable, unless it is too large. */
+    public static void cacheEncoding(Entry entry) {
+        long bytes = upperBoundBytes(entry);
+        int count = entry.changes().size();
+        if (bytes <= Math.min(MAX_CACHED_BYTES, (long) MAX_CACHED_BYTES_PER_CHANGE * count)) {
+            ByteWriter writer = new ByteWriter((int) bytes, WireLimits.MAX_ENCODED_BYTES);
+            int start = writeFields(writer, entry);
+            ByteReader reader = new ByteReader(Bytes.EMPTY);
+            reader.reset(writer.view(), start);
+            entry.cacheEncoding(writer.view(), skipPlain(reader, 0, count));
+        }
     }
 
     /** Returns a tight upper bound of the entry's encoded length, for batches that must stay below a limit. */
@@ -103,16 +109,13 @@ public final class EntryCodecV1 {
         Bytes cached = entry.encoding();
         if (cached != null) {
             writer.raw(cached);
-            return;
-        }
-        int start = writer.size();
-        writeFields(writer, entry);
-        if (isWorthCaching(entry, writer.size() - start)) {
-            entry.cacheEncoding(writer.toBytes(start));
+        } else {
+            writeFields(writer, entry);
         }
     }
 
-    private static void writeFields(ByteWriter writer, Entry entry) {
+    /** Returns the position of the first change. */
+    private static int writeFields(ByteWriter writer, Entry entry) {
         writer.nonNegative(entry.term());
         writer.nonNegative(entry.index());
         writer.below(entry.term(), entry.previousTerm());
@@ -125,9 +128,11 @@ public final class EntryCodecV1 {
             writer.u8(CLOCK_OFFSET);
             writer.zigzag(entry.clockOffset().millis());
         }
+        int start = writer.size();
         for (Change change : changes) {
             writeChange(writer, entry, change);
         }
+        return start;
     }
 
     public static Bytes encode(Entry entry) {
@@ -144,7 +149,7 @@ public final class EntryCodecV1 {
     public static Entry read(ByteReader reader) {
         int start = reader.position();
         Entry entry = readFields(reader, true);
-        entry.cacheEncoding(reader.since(start));
+        entry.cacheEncoding(reader.since(start), entry.plain());
         return entry;
     }
 

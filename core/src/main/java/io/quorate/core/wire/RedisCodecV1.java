@@ -32,6 +32,7 @@ import java.util.Optional;
  * wait    = step:u8 requestId ticket
  * outcome = DONE count reply... acks publishedIndex isRetry:flag | NOT_SERVED problem text | UNKNOWN | SCRIPT_MISSING
  *         | BLOCKED ticket command isRetry:flag | WOKEN
+ *         | RELEASED count reply... acks publishedIndex isRetry:flag term, from feature level 8
  * session    = version:u8 sequence isLast:flag hasPublished:flag count reply...
  * reply   = type:u8 (text | zigzag | bytes | flag | count reply... | nothing)
  * </pre>
@@ -55,6 +56,7 @@ public final class RedisCodecV1 {
     private static final int SCRIPT_MISSING = 4;
     private static final int BLOCKED = 5;
     private static final int WOKEN = 6;
+    private static final int RELEASED = 7;
     private static final List<RedisBatch.Wait.Step> STEPS = List.of(RedisBatch.Wait.Step.values());
     private static final int MAX = WireLimits.MAX_FRAGMENTED_BYTES;
 
@@ -239,11 +241,14 @@ public final class RedisCodecV1 {
     static void writeOutcome(ByteWriter writer, RedisOutcome outcome) {
         switch (outcome) {
             case RedisOutcome.Done done -> {
-                writer.u8(DONE);
+                writer.u8(done.relaxedTerm() == 0 ? DONE : RELEASED);
                 writer.list(done.replies(), MAX, RedisCodecV1::writeReply);
                 writer.nonNegative(done.acks());
                 writer.nonNegative(done.publishedIndex());
                 writer.flag(done.isRetry());
+                if (done.relaxedTerm() != 0) {
+                    writer.nonNegative(done.relaxedTerm());
+                }
             }
             case RedisOutcome.NotServed(Problem problem, String detail) -> {
                 writer.u8(NOT_SERVED);
@@ -265,9 +270,14 @@ public final class RedisCodecV1 {
     static RedisOutcome readOutcome(ByteReader reader) {
         int kind = reader.u8();
         return switch (kind) {
-            case DONE ->
+            case DONE, RELEASED ->
                 new RedisOutcome.Done(
-                        readReplies(reader, 0), reader.nonNegativeInt(), reader.nonNegative(), reader.flag());
+                        readReplies(reader, 0),
+                        reader.nonNegativeInt(),
+                        reader.nonNegative(),
+                        reader.flag(),
+                        kind == DONE ? 0 : reader.nonNegative(),
+                        0);
             case NOT_SERVED ->
                 new RedisOutcome.NotServed(OutcomeCodecV1.readProblem(reader), reader.text(WireLimits.MAX_TEXT_BYTES));
             case UNKNOWN -> new RedisOutcome.Unknown();

@@ -11,7 +11,7 @@ import java.util.List;
  * body  = APPENDED: index (index - appliedIndex):zigzag | MISMATCH: hint | DEPOSED, NO_REPLICA: empty
  *       | LEASE_GRANTED: sentNanos:fixed64 | SNAPSHOT_ACK: transfer sequence:zigzag
  *       | CHECKSUM_REPLY: comparison index digest:fixed64 | TRACED: index onDiskNanos appliedNanos
- *       | BACKLOG: percent:u8
+ *       | BACKLOG: percent:u8 | WRITTEN, from feature level 8: index
  * </pre>
  */
 final class ReplicationReplyCodecV1 {
@@ -24,6 +24,7 @@ final class ReplicationReplyCodecV1 {
     private static final int CHECKSUM_REPLY = 7;
     private static final int TRACED = 8;
     private static final int BACKLOG = 9;
+    private static final int WRITTEN = 10;
 
     private static final int MIN_BYTES = 4;
 
@@ -71,6 +72,10 @@ final class ReplicationReplyCodecV1 {
                 head(writer, BACKLOG, reply, members);
                 writer.u8(backlog.percent());
             }
+            case Replication.Written written -> {
+                head(writer, WRITTEN, reply, members);
+                writer.nonNegative(written.index());
+            }
             case Replication.Traced traced -> {
                 head(writer, TRACED, reply, members);
                 writer.nonNegative(traced.index());
@@ -100,6 +105,7 @@ final class ReplicationReplyCodecV1 {
                 new Replication.ChecksumReply(
                         partition, term, from, reader.varint(), reader.nonNegative(), reader.fixed64());
             case BACKLOG -> new Replication.Backlog(partition, term, from, reader.u8());
+            case WRITTEN -> new Replication.Written(partition, term, from, reader.nonNegative());
             default -> throw reader.unknown("replication reply kind", kind);
         };
     }

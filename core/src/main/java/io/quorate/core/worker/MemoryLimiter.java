@@ -7,6 +7,7 @@ import io.quorate.core.replica.resource.Backpressure.MemoryHeadroom;
 import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.replica.state.WorkerMemory;
+import java.util.function.IntConsumer;
 
 /**
  * Limits the memory of a worker's replicas by evicting caches, trimming logs and applying backpressure.
@@ -124,6 +125,13 @@ public final class MemoryLimiter {
             }
         }
         memory.tables.caches.evict(wantedBytes - freed);
+    }
+
+    /** Passes each partition that this worker leads, because only their records are worth caching. */
+    public void forEachLed(IntConsumer partitions) {
+        replicas.all().stream()
+                .filter(ReplicaRoles::leads)
+                .forEach(roles -> partitions.accept(roles.replica.partition));
     }
 
     /** Gives up the spare memory that has not been needed since the last call. */

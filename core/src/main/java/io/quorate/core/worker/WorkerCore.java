@@ -225,6 +225,26 @@ public final class WorkerCore {
         gateway.linkDown(worker);
     }
 
+    /** Whether {@link #written} is needed for this sequence number. It never is without a relaxed database. */
+    public boolean awaitsWritten(long sequence) {
+        return resources.log().awaitsWritten(sequence);
+    }
+
+    /** Everything up to the sequence number survives the end of this process, but not a power failure. */
+    public void written(long sequence, Now now) {
+        context.at(now);
+        resources.log().written(sequence);
+    }
+
+    /** Whether, since the last call, anything but relaxed writes has asked for a sync. That affects only how soon it starts. */
+    public boolean takeSyncAwaited() {
+        return resources.log().takeSyncAwaited();
+    }
+
+    public boolean hasRelaxedDatabase() {
+        return context.redis().config().hasRelaxed();
+    }
+
     /** Everything up to the sequence number is on disk. */
     public void durable(long sequence, Now now) {
         context.at(now);
@@ -365,10 +385,15 @@ public final class WorkerCore {
     /** A snapshot became the stored state. */
     public void snapshotInstalled(int partition, long transfer, Now now) {
         context.at(now);
-        replicas.find(partition).ifPresent(replica -> {
-            replica.receiver.installed(transfer);
-            replica.verification.poll();
-        });
+        replicas.find(partition).ifPresent(replica -> replica.installed(transfer));
+    }
+
+    /** See {@link ReplicaRoles#installLoaded}. */
+    public boolean installLoaded(int partition, long keys, Now now) {
+        context.at(now);
+        return replicas.find(partition)
+                .map(replica -> replica.installLoaded(keys))
+                .orElse(false);
     }
 
     /** A digest of the stored state was computed. */

@@ -22,6 +22,29 @@ class RedisConfigTest {
     }
 
     @Test
+    void aDatabaseHasTheDefaultDurabilityUnlessItHasItsOwn() {
+        Database cache = new Database(1);
+        Database queue = new Database(2);
+        RedisConfig own = RedisConfig.NONE
+                .withDurability(cache, Optional.of(Durability.RELAXED))
+                .withDurability(queue, Optional.of(Durability.RELAXED))
+                .withDurability(queue, Optional.of(Durability.DURABLE));
+        RedisConfig relaxed = own.withDefaultDurability(Durability.RELAXED).withProfile(true);
+
+        assertThat(RedisConfig.NONE.hasRelaxed()).isFalse();
+        assertThat(own.hasRelaxed()).isTrue();
+        assertThat(relaxed.relaxedRanges()).isEqualTo("0-1,3-255");
+        assertThat(own.withDurability(Database.SHARDED, Optional.of(Durability.RELAXED))
+                        .withProfile(true)
+                        .relaxedRanges())
+                .isEqualTo("1,16");
+        assertThat(Database.ALL).filteredOn(own::isRelaxed).containsExactly(cache);
+        assertThat(Database.ALL).filteredOn(each -> !relaxed.isRelaxed(each)).containsExactly(queue);
+        assertThat(own.withDurability(cache, Optional.empty()).withDurability(queue, Optional.empty()))
+                .isEqualTo(RedisConfig.NONE);
+    }
+
+    @Test
     void theDefaultPolicyMayBeSetBeforeItsSize() {
         RedisConfig policyOnly = RedisConfig.NONE.withDefaultLimit(Optional.empty(), Optional.of(ALLKEYS_LRU));
 

@@ -158,6 +158,35 @@ class TreeTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aBatchRemovesSomeItemsAndPutsOthers(long seed) {
+        SplittableRandom random = new SplittableRandom(seed + Long.getLong("quorate.seed", 0));
+        PageFixture fixture = new PageFixture(CollectionType.STREAM);
+        TreeMap<Bytes, Bytes> model = new TreeMap<>();
+        for (int percent : new int[] {0, 30, 90, 1, 99, 50, 100}) {
+            List<Item> batch = new ArrayList<>();
+            model.keySet().stream()
+                    .filter(_ -> random.nextInt(100) < percent)
+                    .forEach(key -> batch.add(Item.removal(key)));
+            batch.add(Item.removal(Bytes.utf8("absent")));
+            Stream.generate(() -> new Item(text(random, 20_000), text(random, 1_000)))
+                    .map(item -> seed % 3 == 0 ? item : shortened(item))
+                    .limit(percent > 50 ? 100 - percent : 3_000)
+                    .forEach(batch::add);
+
+            fixture.change(map -> map.primary().putAll(batch, item -> item, (_, _) -> {}));
+
+            batch.forEach(item -> model.compute(item.key(), (_, _) -> item.isRemoval() ? null : item.value()));
+            Tree tree = fixture.open().primary();
+            assertThat(tree.range(0, tree.size())).isEqualTo(items(model));
+            assertThat(model)
+                    .allSatisfy((key, value) -> assertThat(tree.find(key)).contains(value));
+            fixture.checkNoPageLeaked();
+        }
+        assertThat(fixture.open().hasPages()).isFalse();
+    }
+
     private static Item shortened(Item item) {
         return new Item(shortened(item.key()), shortened(item.value()));
     }
@@ -271,7 +300,7 @@ class TreeTest {
 
         assertThat(fixture.open().primary().root().height()).isEqualTo(1);
         assertThat(fixture.pages).hasSizeLessThanOrEqualTo(5);
-        assertThat(fixture.loggedBytes / 20_000).isLessThan(Tree.LEAF_BYTES);
+        assertThat(fixture.loggedBytes / 20_000).isLessThan(Tree.PAGE_BYTES);
     }
 
     @Test

@@ -2,10 +2,14 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.NodeController;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.state.ControllerSettings;
+import io.quorate.core.key.Database;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.Survival;
 import io.quorate.core.port.Survival.Failures;
 import java.util.List;
@@ -73,6 +77,22 @@ class SurvivalTest {
 
     private static Survival survival(TestCluster cluster) {
         return cluster.controller.survival(cluster.controller.partitions(cluster.now()), "http://n1:8000");
+    }
+
+    @Test
+    void theLineNamesTheRelaxedDatabases() {
+        TestCluster cluster = voters(served("abc", 3, 2), "abc");
+        RedisConfig one = RedisConfig.NONE.withDurability(new Database(1), Optional.of(Durability.RELAXED));
+
+        assertThat(cluster.submit(new AdminRequest.SetRedis(one))).isEmpty();
+        assertThat(survival(cluster).text())
+                .isEqualTo("Survives the failure of any one node or machine. Database 1 is relaxed, so a power failure"
+                        + " may lose its last second; the others are durable.");
+
+        assertThat(cluster.submit(new AdminRequest.SetRedis(one.withDefaultDurability(Durability.RELAXED))))
+                .isEmpty();
+        assertThat(survival(cluster).text())
+                .endsWith(" Databases 0-255 are relaxed, so a power failure may lose their last second.");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.quorate.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
@@ -166,6 +167,9 @@ class UpgradeScenarioTest {
         RedisConfig ofLevel8 = RedisConfig.NONE.with(new SizeLimit(new Database(1), 200, SizeLimit.Policy.ALLKEYS_LRM));
         assertThat(cluster.submit(new AdminRequest.SetRedis(ofLevel8)).orElseThrow())
                 .contains("quorate controller remove c3", "quorate forget w4");
+        RedisConfig relaxed = RedisConfig.NONE.withDefaultDurability(Durability.RELAXED);
+        assertThat(cluster.submit(new AdminRequest.SetRedis(relaxed)).orElseThrow())
+                .contains("must first report that it supports this");
 
         GroupChange removal = new GroupChange(Set.of("c1", "c2", "c3"), Set.of("c1", "c2"));
         assertThat(cluster.controller.groupProblem(removal, cluster.controller.controllers()))

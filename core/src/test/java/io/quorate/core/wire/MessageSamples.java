@@ -88,6 +88,9 @@ final class MessageSamples {
         samples.put(
                 "replication-reply-backlog",
                 new Message.ReplicationReplies(List.of(new Replication.Backlog(3, 7, W2, 40))));
+        samples.put(
+                "replication-reply-written",
+                new Message.ReplicationReplies(List.of(new Replication.Written(3, 7, W2, 40))));
         CommandSamples.requests()
                 .forEach((name, request) -> samples.put("forward-" + name, forward(new ClientRequest.Write(request))));
         samples.put(

@@ -40,7 +40,7 @@ final class RandomReplication {
         int partition = values.partition();
         long term = values.number();
         Member from = values.member();
-        return switch (values.below(9)) {
+        return switch (values.below(10)) {
             case 0 -> new Replication.Mismatch(partition, term, from, values.number());
             case 1 -> new Replication.Deposed(partition, term, from);
             case 2 -> new Replication.NoReplica(partition, term, from);
@@ -51,6 +51,7 @@ final class RandomReplication {
                         partition, term, from, values.anyLong(), values.number(), values.anyLong());
             case 6 -> new Replication.Traced(partition, term, from, values.number(), values.number(), values.number());
             case 7 -> new Replication.Backlog(partition, term, from, values.below(101));
+            case 8 -> new Replication.Written(partition, term, from, values.number());
             default -> new Replication.Appended(partition, term, from, values.number(), values.number());
         };
     }

@@ -188,6 +188,7 @@ final class RedisSamples {
                         Optional.empty(),
                         false)));
         samples.put("done", reply(new RedisOutcome.Done(REPLIES, 2, 300, true)));
+        samples.put("released", reply(new RedisOutcome.Done(List.of(Reply.OK), 2, 0, false, 7, 0)));
         samples.put("not-served", reply(new RedisOutcome.NotServed(Problem.NO_QUORUM, "no quorum")));
         samples.put("unknown", reply(new RedisOutcome.Unknown()));
         samples.put("script-missing", reply(new RedisOutcome.ScriptMissing()));

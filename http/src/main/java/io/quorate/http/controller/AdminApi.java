@@ -183,7 +183,8 @@ public final class AdminApi {
             int behind,
             String waitsFor,
             String partitioner,
-            Optional<RedisSettings> redis)
+            Optional<RedisSettings> redis,
+            Optional<String> durability)
             implements Rollout {}
 
     /** The request of {@code POST /admin/redis}, where the other members override the profile, and a part of {@link Settings}. */
@@ -208,14 +209,21 @@ public final class AdminApi {
 
     /** The request of {@code POST /default-limit}. An omitted member stays unchanged. */
     @JsonInclude(NON_ABSENT)
-    public record DefaultLimitUpdate(Optional<Long> maxBytes, Optional<String> policy) {}
+    public record DefaultLimitUpdate(Optional<Long> maxBytes, Optional<String> policy, Optional<String> durability) {}
+
+    /** The request of {@code POST /admin/durability}. Without a database it sets the default, to which {@code default} returns one. */
+    @JsonInclude(NON_ABSENT)
+    public record DurabilityUpdate(Optional<Integer> database, String durability) {
+        public static final String DEFAULT = "default";
+    }
 
     /** The limit of each database that has none of its own, except the sharded one. */
     public record DefaultLimit(long maxBytes, String policy) {}
 
-    /** The response of {@code /admin/databases}: those that are in use or have a limit of their own. */
+    /** The response of {@code /admin/databases}: those that are in use or have a setting of their own. */
     @JsonInclude(NON_ABSENT)
-    public record DatabaseList(List<Database> databases, Optional<DefaultLimit> defaultLimit) {
+    public record DatabaseList(
+            List<Database> databases, Optional<DefaultLimit> defaultLimit, Optional<String> defaultDurability) {
         /** Returns all that have a limit, including the empty ones with the default. */
         public List<Database> limited(int shardedDatabase) {
             Map<Integer, Database> all = new TreeMap<>();
@@ -229,7 +237,8 @@ public final class AdminApi {
                                     Optional.empty(),
                                     Optional.empty(),
                                     limit.maxBytes(),
-                                    limit.policy()))));
+                                    limit.policy(),
+                                    defaultDurability))));
             databases.forEach(each -> all.put(each.database(), each));
             return all.values().stream().filter(each -> each.maxBytes() > 0).toList();
         }
@@ -243,7 +252,8 @@ public final class AdminApi {
             Optional<Long> keys,
             Optional<Long> bytes,
             long maxBytes,
-            String policy) {}
+            String policy,
+            Optional<String> durability) {}
 
     /** The request of {@code POST /admin/drain}. The response is the {@code AdminRequest.Drain} that was committed. */
     public record Drain(List<String> workers, Optional<Boolean> leave) {}

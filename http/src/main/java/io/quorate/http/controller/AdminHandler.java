@@ -6,6 +6,7 @@ import io.quorate.api.Limits;
 import io.quorate.api.Problem;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ChangePlan;
@@ -72,7 +73,10 @@ final class AdminHandler {
                 map.partitioner().toString(),
                 Optional.of(service.redisConfig())
                         .filter(config -> !config.equals(RedisConfig.NONE))
-                        .map(AdminApi.RedisSettings::of));
+                        .map(AdminApi.RedisSettings::of),
+                Optional.of(service.redisConfig().durability().byDefault())
+                        .filter(Durability.RELAXED::equals)
+                        .map(Durability::label));
         exchange.respond(settings);
     }
 

@@ -108,7 +108,7 @@ public final class ControllerHttp {
         var heartbeat = new HeartbeatHandler(redisChanges, settings.access().gate(), mayReport);
         var backup = new BackupHandler(backups);
         this.table = new Routes(
-                Stream.of(routes(heartbeat, backup), consoleRoutes(backup), StaticFiles.routes())
+                Stream.of(routes(vertx, heartbeat, backup), consoleRoutes(backup), StaticFiles.routes())
                         .flatMap(List::stream)
                         .toList(),
                 "; keys are served by the workers under /kv/{key}");
@@ -116,9 +116,10 @@ public final class ControllerHttp {
         this.listener = new HttpListener(vertx, context, settings, memory, table::permission, table::dispatch, meter);
     }
 
-    private List<Route> routes(HeartbeatHandler heartbeat, BackupHandler backup) {
+    private List<Route> routes(Vertx vertx, HeartbeatHandler heartbeat, BackupHandler backup) {
         var admin = new AdminHandler(service);
         var group = new GroupHandler(controllers);
+        var rollout = new DurabilityRollout(vertx, service, upstream);
         return List.of(
                 post("/heartbeat", NODE, heartbeat::handle),
                 post("/default-limit", NODE, active(redis::defaultLimit)),
@@ -138,6 +139,7 @@ public final class ControllerHttp {
                 post("/admin/redis", ADMIN, active(redis::configure)),
                 get("/admin/databases", MONITOR, active(redis::databases)),
                 post("/admin/databases", ADMIN, active(redis::limit)),
+                post("/admin/durability", ADMIN, active(exchange -> redis.durability(exchange, rollout))),
                 post("/admin/drain", ADMIN, active(admin::drain)),
                 post("/admin/forget", ADMIN, active(admin::forget)),
                 post("/admin/controllers", ADMIN, active(loaded(group::update))),

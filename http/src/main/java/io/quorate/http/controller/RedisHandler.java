@@ -1,5 +1,7 @@
 package io.quorate.http.controller;
 
+import io.quorate.core.cluster.Durabilities;
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Handles the cluster's Redis settings, and the sizes and limits of its databases. */
+/** Handles the cluster's Redis settings, and the sizes, limits and durabilities of its databases. */
 final class RedisHandler {
     private static final JsonBody<AdminApi.RedisSettings> SETTINGS = new JsonBody<>(
             AdminApi.RedisSettings.class,
@@ -31,6 +33,10 @@ final class RedisHandler {
             JsonBody.SMALL,
             "one or both members of {\"maxBytes\": 200000000, \"policy\": \"allkeys-lru\"}, with 0 bytes for no limit, or at least "
                     + SizeLimit.MIN_BYTES);
+    private static final JsonBody<AdminApi.DurabilityUpdate> DURABILITY = new JsonBody<>(
+            AdminApi.DurabilityUpdate.class,
+            JsonBody.SMALL,
+            "{\"database\": 1, \"durability\": \"relaxed\"}, with durable, relaxed or default; or without a database, to set the default");
 
     private final ControllerService service;
     private final NodeHttpClient upstream;
@@ -77,15 +83,38 @@ final class RedisHandler {
         });
     }
 
-    /** Serves CONFIG SET, which the worker has authorized and audited. */
+    /** Succeeds only once the workers have the change, because until then a leader may acknowledge writes before their sync. */
+    void durability(Exchange exchange, DurabilityRollout rollout) {
+        DURABILITY.read(exchange, (update, json) -> {
+            Optional<Durability> wanted = Durability.parse(update.durability());
+            DURABILITY.require(Numbering.isValid(update.database().orElse(0))
+                    && (wanted.isPresent()
+                            || (update.database().isPresent()
+                                    && update.durability().equals(AdminApi.DurabilityUpdate.DEFAULT))));
+            exchange.auditDetail(json);
+            change(
+                    exchange,
+                    config -> update.database()
+                            .map(number ->
+                                    config.withDurability(config.numbering().database(number), wanted))
+                            .orElseGet(() -> config.withDefaultDurability(wanted.orElseThrow())),
+                    () -> rollout.await(exchange, () -> respond(exchange, DatabaseCounts.UNKNOWN)));
+        });
+    }
+
+    /** Serves CONFIG SET, which the worker has authorized and audited, and the settings of a node. */
     void defaultLimit(Exchange exchange) {
         DEFAULT_LIMIT.read(exchange, (update, json) -> {
             DEFAULT_LIMIT.require(!json.isEmpty() && isLimit(update.maxBytes().orElse(0L)));
             Optional<SizeLimit.Policy> policy =
                     update.policy().map(label -> SizeLimit.Policy.parse(label).orElseThrow(DEFAULT_LIMIT::invalid));
+            Optional<Durability> durability =
+                    update.durability().map(label -> Durability.parse(label).orElseThrow(DEFAULT_LIMIT::invalid));
             change(
                     exchange,
-                    config -> config.withDefaultLimit(update.maxBytes(), policy),
+                    config -> config.withDefaultLimit(update.maxBytes(), policy)
+                            .withDefaultDurability(
+                                    durability.orElse(config.durability().byDefault())),
                     () -> exchange.respond(defaultLimit()));
         });
     }
@@ -129,17 +158,21 @@ final class RedisHandler {
 
     private void respond(Exchange exchange, DatabaseCounts counts) {
         exchange.respond(new AdminApi.DatabaseList(
-                list(counts), Optional.of(defaultLimit()).filter(limit -> limit.maxBytes() > 0)));
+                list(counts),
+                Optional.of(defaultLimit()).filter(limit -> limit.maxBytes() > 0),
+                Optional.of(service.redisConfig().durability().byDefault().label())));
     }
 
     private List<AdminApi.Database> list(DatabaseCounts counts) {
         Numbering numbering = service.redisConfig().numbering();
+        Durabilities durability = service.redisConfig().durability();
         List<AdminApi.Database> databases = new ArrayList<>();
         for (int number = 0; number < Database.COUNT; number++) {
             SizeLimit limit = service.redisConfig().limitOf(numbering.database(number));
             Optional<DatabaseCounts.Size> size = counts.of(limit.database());
             if (number == 0
                     || service.redisConfig().hasOwnLimit(limit.database())
+                    || durability.hasOwn(limit.database())
                     || size.filter(each -> each.keys() > 0).isPresent()) {
                 databases.add(new AdminApi.Database(
                         number,
@@ -150,7 +183,8 @@ final class RedisHandler {
                         size.map(DatabaseCounts.Size::keys),
                         size.map(DatabaseCounts.Size::bytes),
                         limit.maxBytes(),
-                        limit.policy().label()));
+                        limit.policy().label(),
+                        Optional.of(durability.of(limit.database()).label())));
             }
         }
         return databases;

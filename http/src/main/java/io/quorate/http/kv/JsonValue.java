@@ -74,14 +74,12 @@ final class JsonValue {
 
     /** Also rejects UTF-16 and UTF-32, which contain zero bytes and which the parser would auto-detect. */
     private static boolean isUtf8(byte[] text) {
-        int bits = 0;
         for (byte b : text) {
             if (b == 0) {
                 return false;
             }
-            bits |= b;
         }
-        return bits >= 0 || Bytes.wrap(text).asUtf8().isPresent();
+        return Bytes.wrap(text).isUtf8();
     }
 
     static boolean hasLoneSurrogate(String text) {

@@ -31,11 +31,11 @@ public final class ResponseJson {
 
     /** Writes bytes as a string, or in Base64 as {@code <name>Base64} if they are not UTF-8. */
     public static void bytes(JsonGenerator json, String name, Bytes bytes) {
-        Optional<String> text = bytes.asUtf8();
-        if (text.isPresent()) {
-            json.writeStringProperty(name, text.get());
+        if (bytes.isUtf8()) {
+            json.writeName(name).writeUTF8String(bytes.toArray(), 0, bytes.length());
         } else {
-            json.writeStringProperty(name + "Base64", Base64.getEncoder().encodeToString(bytes.toArray()));
+            byte[] encoded = Base64.getEncoder().encode(bytes.toArray());
+            json.writeName(name + "Base64").writeRawUTF8String(encoded, 0, encoded.length);
         }
     }
 

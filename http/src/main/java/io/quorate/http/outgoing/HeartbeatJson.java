@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
+import io.quorate.core.cluster.Durabilities;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
@@ -130,6 +131,8 @@ public final class HeartbeatJson {
         if (response instanceof HeartbeatResponse.Accepted accepted) {
             if (accepted.redis().equals(RedisConfig.NONE)) {
                 members.remove("redis");
+            } else if (accepted.redis().durability().equals(Durabilities.NONE)) {
+                members.withObjectProperty("redis").remove("durability");
             }
             if (!accepted.degraded()) {
                 members.remove("degraded");
@@ -175,6 +178,7 @@ public final class HeartbeatJson {
         addDefault(received.path("software"), "certified", false);
         addDefault(received.path("software"), MACHINE, "");
         addDefault(received.path("address"), "redis", RedisEndpoints.NONE);
+        addDefault(received.path("redis"), "durability", Durabilities.NONE);
         addDefault(received.path("map"), "partitioner", Partitioner.SHA256);
         received.path("map").path("workers").forEach(address -> addDefault(address, "redis", RedisEndpoints.NONE));
         received.path("access").path("users").forEach(user -> addDefault(user, OLD_PASSWORD, ""));

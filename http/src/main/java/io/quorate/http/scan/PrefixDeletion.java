@@ -22,7 +22,8 @@ import tools.jackson.core.JsonGenerator;
  * from which to resume. No further deletes are started after the first failure.
  */
 final class PrefixDeletion {
-    private static final int MAX_IN_FLIGHT = 64;
+    /** The deletes in flight share a sync, so a page of the default size waits for two. */
+    private static final int MAX_IN_FLIGHT = 512;
 
     private final WorkerCalls calls;
     private int deleted;

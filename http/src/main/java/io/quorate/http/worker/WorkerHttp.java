@@ -47,6 +47,7 @@ import io.quorate.http.message.RequestKeys;
 import io.quorate.http.message.ResponseJson;
 import io.quorate.http.monitor.Activity;
 import io.quorate.http.monitor.DatabaseCounts;
+import io.quorate.http.monitor.RelaxedDatabases;
 import io.quorate.http.scan.KeyPages;
 import io.quorate.http.scan.KvPrefixHandler;
 import io.quorate.http.search.SearchHandler;
@@ -176,6 +177,7 @@ public final class WorkerHttp {
                 post("/compact", ADMIN, this::compact),
                 get("/stats", NODE, this::stats),
                 get("/counts", NODE, exchange -> DatabaseCounts.respond(exchange, service)),
+                get("/relaxed", NODE, this::relaxed),
                 get("/activity", MONITOR, this::activity),
                 get("/map", NONE, map::handle),
                 get("/health", NONE, this::health),
@@ -226,6 +228,14 @@ public final class WorkerHttp {
                         .flatMap(Optional::stream)
                         .findFirst()
                         .orElseThrow(() -> ProblemException.badRequest("Loop " + number + " is not running."))));
+    }
+
+    private void relaxed(Exchange exchange) {
+        exchange.query(List.of());
+        readLoops(
+                exchange,
+                loop -> loop.service().redisConfig().relaxedNumbers(),
+                all -> exchange.respond(new RelaxedDatabases(all)));
     }
 
     private void activity(Exchange exchange) {

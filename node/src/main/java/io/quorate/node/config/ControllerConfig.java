@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.core.cluster.Durability;
 import io.quorate.node.metadata.ControllerPeer;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
  * @param joins whether an empty controller waits to be added to a group
  * @param awaitsAll whether it creates a cluster only if all of the group are empty too
  * @param expectedWorkers the number of workers that the initial placement waits for; 0 if unknown
+ * @param durability empty in a node, which applies it as one of its {@link MemberConfig.Parameters}
  * @param leaderRegion empty for none
  */
 public record ControllerConfig(
@@ -24,6 +26,7 @@ public record ControllerConfig(
         Optional<Integer> partitions,
         Optional<Integer> replicas,
         Optional<Integer> writeQuorum,
+        Optional<Durability> durability,
         boolean wantsProfile,
         long heartbeatTimeoutMillis,
         long checkIntervalMillis,
@@ -47,6 +50,7 @@ public record ControllerConfig(
                 settings.givenNumber(Setting.PARTITIONS),
                 settings.givenNumber(Setting.REPLICAS),
                 settings.givenNumber(Setting.WRITE_QUORUM),
+                settings.given(Setting.DURABILITY).flatMap(Durability::parse).filter(_ -> settings.role() != Role.NODE),
                 settings.isTrue(Setting.REDIS_PROFILE),
                 settings.millis(Setting.HEARTBEAT_TIMEOUT),
                 settings.millis(Setting.CHECK_INTERVAL),

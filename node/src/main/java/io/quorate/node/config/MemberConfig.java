@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.redis.KeyspaceEvents;
 import io.quorate.node.access.Authenticator;
@@ -31,7 +32,11 @@ public record MemberConfig(
         String savePoints,
         Parameters parameters) {
     /** Values of the Redis parameters that hold for the whole cluster. As a change, those that are absent stay as they are. */
-    public record Parameters(Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy, Optional<String> eventFlags) {}
+    public record Parameters(
+            Optional<Long> maxBytes,
+            Optional<SizeLimit.Policy> policy,
+            Optional<String> eventFlags,
+            Optional<Durability> durability) {}
 
     static MemberConfig of(Settings settings, RedisServerConfig redis, Network network, Path directory) {
         List<String> seeds = Hosts.seeds(settings);
@@ -53,6 +58,7 @@ public record MemberConfig(
                 new Parameters(
                         settings.givenBytes(Setting.MAXMEMORY).map(SizeLimit::supported),
                         settings.given(Setting.MAXMEMORY_POLICY).flatMap(SizeLimit.Policy::parse),
-                        settings.given(Setting.NOTIFY_KEYSPACE_EVENTS).flatMap(KeyspaceEvents::parse)));
+                        settings.given(Setting.NOTIFY_KEYSPACE_EVENTS).flatMap(KeyspaceEvents::parse),
+                        settings.given(Setting.DURABILITY).flatMap(Durability::parse)));
     }
 }

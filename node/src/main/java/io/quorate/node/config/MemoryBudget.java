@@ -5,6 +5,7 @@ import io.quorate.core.replica.rules.WorkerSettings;
 import io.quorate.node.jvm.JvmOptions;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The memory budget of one worker. All of a worker's byte limits are derived from it, so that their sum fits into the
@@ -15,13 +16,20 @@ import java.util.Optional;
  *
  * @param tableBytes for memtables and read caches; at most MEMORY
  * @param workBytes for requests, log entries and messages in flight
- * @param storeBytes for RocksDB, outside the heap
+ * @param storeBytes for RocksDB and the guaranteed part of the record cache, outside the heap
  * @param cacheBytes the size of memtables and read caches above which the caches are evicted
  * @param retainedBytes for the applied entries of each replica, as part of {@code workBytes}
  * @param spareBytes the rest of the budget, for entries that the peers of a large replica lack
+ * @param maxRecordCacheBytes the size up to which the record cache may borrow memory that nothing else uses (ADR 148)
  */
 public record MemoryBudget(
-        long tableBytes, long workBytes, long storeBytes, long cacheBytes, long retainedBytes, long spareBytes) {
+        long tableBytes,
+        long workBytes,
+        long storeBytes,
+        long cacheBytes,
+        long retainedBytes,
+        long spareBytes,
+        long maxRecordCacheBytes) {
     private static final long PROCESS_OVERHEAD_BYTES = 24L << 20;
 
     /** With a smaller budget, a single value of the maximum size would not fit. */
@@ -44,6 +52,9 @@ public record MemoryBudget(
 
     /** The launcher's maximum heap, as a part of the machine. */
     private static final double HEAP_FRACTION = 0.4;
+
+    /** Enough for small records that are a third of the memory. It shrinks with a heap below {@link #HEAP_FRACTION}. */
+    private static final double RECORD_CACHE_FRACTION = 0.6;
 
     private static final double MAX_TABLE_FRACTION = 0.625;
 
@@ -95,7 +106,8 @@ public record MemoryBudget(
                 storeBytes,
                 Math.min(cacheBytes, defaultBytes / parts),
                 retainedBytes / parts,
-                spareBytes + tableBytes - tables);
+                spareBytes + tableBytes - tables,
+                maxRecordCacheBytes);
     }
 
     /** Returns the budget of each worker when every worker has its own process on this machine. */
@@ -108,12 +120,26 @@ public record MemoryBudget(
         return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     }
 
-    /** The record cache counts against the JVM's limit on direct memory, which defaults to that on the heap. */
+    /** The store's memory follows the JVM's limit on direct memory, which defaults to that on the heap. */
     private static MemoryBudget ofHeap(long heapBytes, int workers, long requestedBytes)
             throws InvalidSettingsException {
         long directBytes =
                 Long.parseLong(JvmOptions.value("MaxDirectMemorySize").orElse("0"));
-        return of(heapBytes, directBytes > 0 ? directBytes : heapBytes, machineBytes(), workers, requestedBytes);
+        return of(
+                heapBytes,
+                directBytes > 0 ? directBytes : heapBytes,
+                machineBytes(),
+                borrowedBytes(heapBytes),
+                workers,
+                requestedBytes);
+    }
+
+    /** Whoever sizes the heap or the direct memory has limited the whole process, which then borrows nothing. */
+    private static long borrowedBytes(long heapBytes) {
+        return Stream.of("-Xmx", "-XX:MaxHeapSize=", "-XX:MaxDirectMemorySize=").anyMatch(JvmOptions::isGiven)
+                ? 0
+                : (long) (RECORD_CACHE_FRACTION
+                        * Math.min((double) JvmOptions.memoryBytes(), heapBytes / HEAP_FRACTION));
     }
 
     /** Returns the limit on direct memory that gives a worker process the store caches of a worker in a shared process. */
@@ -121,7 +147,8 @@ public record MemoryBudget(
         return Math.max(heapBytes, (long) (machineBytes() * HEAP_FRACTION) / workers);
     }
 
-    static MemoryBudget of(long heapBytes, long directBytes, long machineBytes, int workers, long requestedBytes)
+    static MemoryBudget of(
+            long heapBytes, long directBytes, long machineBytes, long borrowedBytes, int workers, long requestedBytes)
             throws InvalidSettingsException {
         long share = share(heapBytes, workers);
         if (share < MIN_WORKER_BYTES) {
@@ -139,7 +166,8 @@ public record MemoryBudget(
                 Math.max(MIN_STORE_BYTES, offHeap / STORE_DIVISOR / workers),
                 tables,
                 WorkerSettings.STANDARD.retainedBytes(),
-                share - tables - work);
+                share - tables - work,
+                borrowedBytes / workers);
     }
 
     /** Returns a warning if the heap cannot hold an explicit MEMORY, or half of a worker's part of the smallest default. */

@@ -182,12 +182,6 @@ public enum Setting {
             "Seconds for which a worker retries a Redis command, for example during a failover.",
             WORKER,
             CLUSTER),
-    REDIS_COMMIT_DELAY(
-            time(0, 3),
-            "1ms",
-            "How long a write of a lightly used Redis connection may wait to share a sync with others; 0 for never.",
-            WORKER,
-            CLUSTER),
     REDIS_KEEPALIVE(
             range(1, 7_200),
             "60",
@@ -403,9 +397,16 @@ public enum Setting {
     WRITE_QUORUM(
             range(1, Limits.MAX_REPLICAS),
             "2",
-            "Replicas that must have a write on disk before it is acknowledged, in a new cluster; without it, "
+            "Replicas that must have a write before it is acknowledged, in a new cluster; without it, "
                     + "'serve' grows to 2. Change it later with 'quorate config set'.",
             Role.values()),
+    DURABILITY(
+            choice("durable", "relaxed"),
+            "durable",
+            "The default of the cluster's databases. A relaxed one does not wait for the disk, and may lose its last second in a "
+                    + "power failure. 'up' and separate controllers apply it only to a new cluster.",
+            CONTROLLER,
+            CLUSTER),
     LOOPS(
             either(range(1, LoopId.MAX_LOOPS), choice("auto")),
             "1",

@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,11 @@ public final class IdleMemory {
 
     /** The pause between two releases, in checks. A load that comes and goes should rarely meet one. */
     private static final int MIN_CHECKS = 150;
+
+    /** With less spare memory than this, the C heap is trimmed after every so many checks. That may delay its users by 15 ms. */
+    private static final long SHORT_BYTES = 32L << 20;
+
+    private static final int TRIM_CHECKS = 2;
 
     /** A full collection of this much takes about 100 ms, far less than a lease. */
     private static final long MAX_LIVE_BYTES = 64L << 20;
@@ -62,6 +68,8 @@ public final class IdleMemory {
     private long allocatedBytes;
     private long workBytes;
     private int checksLeft;
+    private long trimmedAtBytes;
+    private long busyChecks;
 
     IdleMemory() {}
 
@@ -74,6 +82,8 @@ public final class IdleMemory {
                     Release due = memory.due(threads.getTotalThreadAllocatedBytes());
                     if (due != Release.NONE) {
                         release(due);
+                    } else if (memory.isTrimDue(SpareMemory.PROCESS::bytes)) {
+                        trim();
                     }
                 }
             });
@@ -99,6 +109,18 @@ public final class IdleMemory {
         return bytes <= IDLE_BYTES ? Release.IDLE : Release.CALM;
     }
 
+    /** Whether the process works, and is so short of memory that its record cache would gain from a smaller C heap. */
+    boolean isTrimDue(LongSupplier spareBytes) {
+        boolean isDue = allocatedBytes - trimmedAtBytes >= MIN_WORK_BYTES
+                && ++busyChecks >= TRIM_CHECKS
+                && spareBytes.getAsLong() < SHORT_BYTES;
+        if (isDue) {
+            trimmedAtBytes = allocatedBytes;
+            busyChecks = 0;
+        }
+        return isDue;
+    }
+
     private static void release(Release due) {
         if (due == Release.IDLE && survivingBytes() <= MAX_LIVE_BYTES) {
             // G1 enlarges the heap again within a few collections of the next load.
@@ -106,6 +128,10 @@ public final class IdleMemory {
         } else {
             with(MAX_FREE, CALM_FREE_PERCENT, IdleMemory::markConcurrently);
         }
+        trim();
+    }
+
+    private static void trim() {
         try {
             ManagementFactory.getPlatformMBeanServer()
                     .invoke(

@@ -1,6 +1,7 @@
 package io.quorate.node.jvm;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,11 +23,29 @@ public final class JvmOptions {
         });
     }
 
+    /** Returns the memory of the machine, or the container's limit or {@code -XX:MaxRAM} if that is lower. */
+    public static long memoryBytes() {
+        long machineBytes =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        return isGiven("-XX:MaxRAM=")
+                ? Math.min(machineBytes, value("MaxRAM").map(Long::parseLong).orElse(machineBytes))
+                : machineBytes;
+    }
+
+    /** Whether the command line or the environment has an option that begins like this. */
+    public static boolean isGiven(String prefix) {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.startsWith(prefix));
+    }
+
     /** The JVM silently ignores a cache that does not fit it or the jars, and then shares no classes. */
     public static boolean usesAotCache() {
-        return System.getProperty("java.vm.info", "").contains("sharing")
-                && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                        .anyMatch(option -> option.startsWith("-XX:AOTCache="));
+        return System.getProperty("java.vm.info", "").contains("sharing") && isGiven("-XX:AOTCache=");
+    }
+
+    /** Whether the process should compile its code before requests need it (ADR 94). */
+    public static boolean compilesAhead() {
+        return value("AOTCompileEagerly").filter("true"::equals).isPresent();
     }
 
     private static Optional<String> ask(Function<HotSpotDiagnosticMXBean, String> call) {

@@ -6,6 +6,7 @@ import java.net.JarURLConnection;
 import java.net.URL;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.jar.JarEntry;
 
 /**
@@ -28,10 +29,10 @@ public final class RequestClasses {
 
     private RequestClasses() {}
 
-    /** No other thread may use them yet: two threads that initialize classes in different orders can deadlock. */
-    public static void initialize() {
+    /** @param thread the one that uses them, if any does yet: two that initialize classes in different orders can deadlock */
+    public static void initialize(Executor thread) {
         for (String name : PACKAGES) {
-            classesUnder("io/quorate/" + name + "/").forEach(RequestClasses::initializeClass);
+            classesUnder("io/quorate/" + name + "/").forEach(each -> thread.execute(() -> initializeClass(each)));
         }
     }
 

@@ -1,19 +1,21 @@
 package io.quorate.node.member;
 
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.node.config.MemberConfig.Parameters;
 import io.quorate.node.directory.NodeState;
 import io.quorate.node.directory.NodeState.Section;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies MAXMEMORY, MAXMEMORY_POLICY and NOTIFY_KEYSPACE_EVENTS, which hold for the whole cluster (ADR 83).
+ * Applies MAXMEMORY, MAXMEMORY_POLICY, NOTIFY_KEYSPACE_EVENTS and DURABILITY, which hold for the whole cluster (ADR 83).
  *
- * <p>The latest change wins, whether it is a CONFIG SET or an edit of a node's settings. To recognize an edit, the node keeps
+ * <p>The latest change wins, whether it is a command or an edit of a node's settings. To recognize an edit, the node keeps
  * the settings of its last start in its {@link NodeState}. A node that joins has made no edit yet.
  */
 final class ClusterParameters {
@@ -23,12 +25,16 @@ final class ClusterParameters {
     }
 
     /** The settings of a node, with the defaults of Redis for those that it lacks. */
-    private record Configured(long maxBytes, SizeLimit.Policy policy, String eventFlags) {
-        static final Configured DEFAULT = new Configured(0, SizeLimit.Policy.NOEVICTION, "");
+    private record Configured(long maxBytes, SizeLimit.Policy policy, String eventFlags, Durability durability) {
+        static final Configured DEFAULT = new Configured(0, SizeLimit.Policy.NOEVICTION, "", Durability.DURABLE);
 
         Map<String, Object> fields() {
-            return Map.of(
-                    "maxmemory", maxBytes, "maxmemory-policy", policy.label(), "notify-keyspace-events", eventFlags);
+            Map<String, Object> fields = new HashMap<>(Map.of(
+                    "maxmemory", maxBytes, "maxmemory-policy", policy.label(), "notify-keyspace-events", eventFlags));
+            if (durability != Durability.DURABLE) {
+                fields.put("durability", durability.label());
+            }
+            return fields;
         }
 
         /** Returns empty if release 0.6.0 has left an unreadable file, which counts as no edit. */
@@ -37,7 +43,9 @@ final class ClusterParameters {
                     .map(policy -> new Configured(
                             Long.parseLong(fields.getOrDefault("maxmemory", "")),
                             policy,
-                            fields.getOrDefault("notify-keyspace-events", "")));
+                            fields.getOrDefault("notify-keyspace-events", ""),
+                            Durability.parse(fields.getOrDefault("durability", ""))
+                                    .orElse(Durability.DURABLE)));
         }
     }
 
@@ -53,7 +61,8 @@ final class ClusterParameters {
         this.configured = new Configured(
                 given.maxBytes().orElse(0L),
                 given.policy().orElse(SizeLimit.Policy.NOEVICTION),
-                given.eventFlags().orElse(""));
+                given.eventFlags().orElse(""),
+                given.durability().orElse(Durability.DURABLE));
         this.state = state;
         this.isFounder = isFounder;
     }
@@ -63,17 +72,24 @@ final class ClusterParameters {
         Configured before = state.get(Section.PARAMETERS)
                 .map(fields -> Configured.parse(fields).orElse(configured))
                 .orElse(isFounder ? Configured.DEFAULT : configured);
-        if (!configured.equals(Configured.DEFAULT) || !before.equals(configured)) {
+        if (!configured.equals(Configured.DEFAULT)
+                || !before.equals(configured)
+                || given.durability().isPresent()) {
             Parameters current = cluster.apply(new Parameters(
                     ifEdited(before.maxBytes(), configured.maxBytes()),
                     ifEdited(before.policy(), configured.policy()),
-                    ifEdited(before.eventFlags(), configured.eventFlags())));
+                    ifEdited(before.eventFlags(), configured.eventFlags()),
+                    ifEdited(before.durability(), configured.durability())));
             warnIfOverridden("MAXMEMORY", given.maxBytes(), current.maxBytes());
             warnIfOverridden(
                     "MAXMEMORY_POLICY",
                     given.policy().map(SizeLimit.Policy::label),
                     current.policy().map(SizeLimit.Policy::label));
             warnIfOverridden("NOTIFY_KEYSPACE_EVENTS", given.eventFlags(), current.eventFlags());
+            warnIfOverridden(
+                    "DURABILITY",
+                    given.durability().map(Durability::label),
+                    current.durability().map(Durability::label));
         }
         if (state.get(Section.PARAMETERS).isPresent() || !isFounder || !configured.equals(Configured.DEFAULT)) {
             state.put(Section.PARAMETERS, configured.fields());
@@ -87,10 +103,11 @@ final class ClusterParameters {
     private static <T> void warnIfOverridden(String setting, Optional<T> own, Optional<T> ofCluster) {
         if (own.isPresent() && !ofCluster.equals(own)) {
             LOG.warn(
-                    "{} is '{}' on this node but '{}' in the cluster, whose value applies. Change that with CONFIG SET.",
+                    "{} is '{}' on this node but '{}' in the cluster, whose value applies. Change that with {}.",
                     setting,
                     own.get(),
-                    ofCluster.orElseThrow());
+                    ofCluster.orElseThrow(),
+                    setting.equals("DURABILITY") ? "'quorate config set'" : "CONFIG SET");
         }
     }
 }

@@ -133,4 +133,8 @@ public final class Member {
             LOG.warn("Cannot store the controllers' addresses: {}", e.toString());
         }
     }
+
+    public boolean hasFilesToLoad() {
+        return directory.load().isPresent();
+    }
 }

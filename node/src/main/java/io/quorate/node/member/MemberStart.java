@@ -2,6 +2,8 @@ package io.quorate.node.member;
 
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.port.Gate;
+import io.quorate.node.jvm.JvmOptions;
+import io.quorate.node.jvm.RequestClasses;
 import io.quorate.node.logging.LogSetup;
 import io.quorate.node.snapshot.NodeSnapshots;
 import io.quorate.node.startup.DirectoryStart;
@@ -160,12 +162,17 @@ public final class MemberStart {
                             "Redis's files cannot be loaded while REDIS_PORT is off. Set it for this start."));
             load.run(
                     connection::run,
+                    worker.bulkTarget(loops.first().config()),
                     new SizeCheck(this::limits, worker::countDatabases),
                     node.config().member().acceptsLoss());
+            // This starts the compilation of all commands, which would have taken a core from the load.
+            if (JvmOptions.compilesAhead()) {
+                RequestClasses.initialize(worker::execute);
+            }
             return true;
         } catch (StartupException failure) {
             reason = String.valueOf(failure.getMessage());
-        } catch (RuntimeException | OutOfMemoryError failure) {
+        } catch (IOException | RuntimeException | OutOfMemoryError failure) {
             LoggerFactory.getLogger(MemberStart.class).error("The load has failed", failure);
             reason = "Cannot load Redis's files: " + failure + ". They are unchanged, and the next start begins again.";
         }

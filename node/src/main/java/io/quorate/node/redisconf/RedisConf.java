@@ -66,6 +66,7 @@ public final class RedisConf {
     private final Set<String> ignored = new LinkedHashSet<>();
     private final Path workingDirectory;
     private final List<Bytes> standardInput;
+    private boolean defersSyncs;
     private Optional<String> savePoints = Optional.empty();
 
     private RedisConf(Path workingDirectory, List<Bytes> standardInput) {
@@ -133,6 +134,7 @@ public final class RedisConf {
         } else if (IGNORED.contains(name) || TUNING.matcher(name).matches()) {
             checked(given);
             ignored.add(name);
+            defersSyncs = name.equals("appendfsync") ? !given.value().equalsIgnoreCase("always") : defersSyncs;
         } else {
             throw given.error("is not a directive of Redis, Valkey or Quorate. Correct or remove it. See 'quorate"
                     + " redis-server --help'.");
@@ -171,6 +173,11 @@ public final class RedisConf {
     /** The names of the given directives that have no meaning here, in their order. */
     public List<String> ignored() {
         return List.copyOf(ignored);
+    }
+
+    /** Whether {@code appendfsync} asks for replies that do not wait for the disk, and no durability is chosen. */
+    boolean suggestsRelaxed() {
+        return defersSyncs && line("durability").isEmpty();
     }
 
     /** The lines that were read from standard input. */

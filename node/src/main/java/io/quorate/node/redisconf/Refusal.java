@@ -15,7 +15,7 @@ enum Refusal {
             "slaveof"),
     MIN_REPLICAS(
             "0",
-            "is not enforced. Remove it: with three nodes, every write is on two disks before it is acknowledged.",
+            "is not enforced. Remove it: with three nodes, every write is on two of them before it is acknowledged.",
             "min-replicas-to-write",
             "min-slaves-to-write"),
     CLUSTER(

@@ -23,6 +23,7 @@ public final class ServiceProcess implements Lifecycle {
     private static final String READY = "Ready to accept connections ";
 
     private final List<String> ignored;
+    private final boolean suggestsRelaxed;
     private final Optional<Path> pidFile;
     private final Optional<String> notifySocket;
     private final Optional<Syslog> syslog;
@@ -47,6 +48,7 @@ public final class ServiceProcess implements Lifecycle {
         this.output = output;
         this.hasLogFile = config.nonEmpty(Directive.LOGFILE).isPresent();
         this.ignored = config.ignored();
+        this.suggestsRelaxed = config.suggestsRelaxed();
         this.pidFile = config.path(Directive.PIDFILE);
         this.notifySocket =
                 Optional.ofNullable(environment.get("NOTIFY_SOCKET")).filter(_ -> !supervised.equals("no"));
@@ -68,6 +70,10 @@ public final class ServiceProcess implements Lifecycle {
         syslog.ifPresent(Syslog::attach);
         if (!ignored.isEmpty()) {
             log().warn("Ignoring directives that have no meaning in Quorate: {}", String.join(", ", ignored));
+        }
+        if (suggestsRelaxed) {
+            log().info(
+                            "Whatever appendfsync says, replies wait for the disk by default. For the effect of 'everysec', set 'durability relaxed'.");
         }
     }
 

@@ -84,7 +84,8 @@ class MemoryBudgetTest {
                         own.storeBytes(),
                         32 * MEBI,
                         MEBI / 4,
-                        own.spareBytes() + 64 * MEBI))
+                        own.spareBytes() + 64 * MEBI,
+                        1_024 * MEBI))
                 .isEqualTo(own.sharedBy(20, MEMORY));
     }
 
@@ -92,13 +93,13 @@ class MemoryBudgetTest {
     @CsvSource({"64, 16", "4096, 1024", "65536, 1792"})
     void theStoreFollowsTheLimitOnDirectMemoryWithinTheMachine(long direct, long store)
             throws InvalidSettingsException {
-        assertThat(MemoryBudget.of(1_024 * MEBI, direct * MEBI, 8_192 * MEBI, 1, MEMORY)
+        assertThat(MemoryBudget.of(1_024 * MEBI, direct * MEBI, 8_192 * MEBI, 0, 1, MEMORY)
                         .storeBytes())
                 .isEqualTo(store * MEBI);
     }
 
     private static MemoryBudget budget(long heap, long machine, int workers, long requested)
             throws InvalidSettingsException {
-        return MemoryBudget.of(heap, heap, machine, workers, requested);
+        return MemoryBudget.of(heap, heap, machine, machine / 6, workers, requested);
     }
 }

@@ -36,6 +36,22 @@ class IdleMemoryTest {
     }
 
     @Test
+    void theCHeapIsTrimmedOnlyWhileAWorkingProcessIsShortOfMemory() {
+        assertThat(trimsInTenChecks(100, 1L << 30)).isZero();
+        assertThat(trimsInTenChecks(100, 0)).isEqualTo(5);
+        assertThat(trimsInTenChecks(0, 0)).isLessThanOrEqualTo(1);
+    }
+
+    private long trimsInTenChecks(long mebibytes, long spareBytes) {
+        return IntStream.range(0, 10)
+                .filter(_ -> {
+                    isDueAfter(mebibytes);
+                    return memory.isTrimDue(() -> spareBytes);
+                })
+                .count();
+    }
+
+    @Test
     void burstsCauseOneReleaseInFiveMinutes() {
         assertThat(IntStream.range(0, 300).filter(check -> isDueAfter(check % 2 == 0 ? 100 : 0)))
                 .containsExactly(1, 151);

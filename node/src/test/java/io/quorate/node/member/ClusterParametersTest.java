@@ -3,6 +3,7 @@ package io.quorate.node.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.SizeLimit.Policy;
 import io.quorate.node.config.MemberConfig.Parameters;
 import io.quorate.node.config.Role;
@@ -26,12 +27,14 @@ class ClusterParametersTest {
     private long maxBytes;
     private Policy policy = Policy.NOEVICTION;
     private String flags = "";
+    private Durability durability = Durability.DURABLE;
 
     private Parameters apply(Parameters change) {
         maxBytes = change.maxBytes().orElse(maxBytes);
         policy = change.policy().orElse(policy);
         flags = change.eventFlags().orElse(flags);
-        return new Parameters(Optional.of(maxBytes), Optional.of(policy), Optional.of(flags));
+        durability = change.durability().orElse(durability);
+        return new Parameters(Optional.of(maxBytes), Optional.of(policy), Optional.of(flags), Optional.of(durability));
     }
 
     private ClusterParameters node(boolean isFounder, Map<String, String> environment) throws Exception {
@@ -63,6 +66,21 @@ class ClusterParametersTest {
         assertThat(start(false, CACHE)).isEqualTo("0 noeviction ");
         assertThat(start(false, CACHE)).isEqualTo("0 noeviction ");
         assertThat(start(false, Map.of("MAXMEMORY", "3MiB"))).isEqualTo("3145728 noeviction ");
+    }
+
+    @Test
+    void theDurabilityFollowsTheLatestChange() throws Exception {
+        Map<String, String> relaxed = Map.of("DURABILITY", "relaxed");
+        start(true, relaxed);
+        assertThat(durability).isEqualTo(Durability.RELAXED);
+
+        durability = Durability.DURABLE;
+        start(true, relaxed);
+        assertThat(durability).isEqualTo(Durability.DURABLE);
+
+        durability = Durability.RELAXED;
+        start(true, Map.of());
+        assertThat(durability).isEqualTo(Durability.DURABLE);
     }
 
     @Test

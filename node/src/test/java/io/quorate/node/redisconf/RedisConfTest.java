@@ -198,6 +198,16 @@ class RedisConfTest {
     }
 
     @Test
+    void appendfsyncOnlySuggestsARelaxedDurability() throws Exception {
+        assertThat(Configs.ofLines("appendfsync everysec; hz 1").suggestsRelaxed())
+                .isTrue();
+        assertThat(Configs.ofLines("appendfsync no; appendfsync always").suggestsRelaxed())
+                .isFalse();
+        assertThat(Configs.ofLines("appendfsync everysec; durability durable").suggestsRelaxed())
+                .isFalse();
+    }
+
+    @Test
     void savePointsAddUpUntilAnEmptyLine() throws Exception {
         assertThat(Configs.ofLines("").savePoints()).isEqualTo("3600 1 300 100 60 10000");
         assertThat(Configs.ofLines("save 9 9; save ''; save 60 1; save 5 2").savePoints())

@@ -130,6 +130,7 @@ class DirectoryStartTest {
                                         return Reply.OK;
                                     })
                                     .toList()),
+                            Optional.empty(),
                             NO_LIMIT,
                             false);
             Files.writeString(data, Files.readString(data).replace("empty", "") + String.join("+", keys));

@@ -5,6 +5,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Reply;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +32,9 @@ public final class Scores {
 
     private static final Bytes INFINITY = Bytes.utf8("inf");
     private static final int MAX_LONG_DIGITS = 18;
+
+    /** A number with this many digits and no exponent can neither overflow nor underflow. */
+    private static final int MAX_PLAIN_DIGITS = 40;
 
     /** An integer with this many digits, and the power of ten that divides it, are exact in a double. */
     private static final int MAX_EXACT_DIGITS = 15;
@@ -79,7 +83,7 @@ public final class Scores {
     }
 
     /**
-     * Parses an infinity or a short decimal without an exponent; returns NaN for any other text. The quotient of two exact
+     * Parses an infinity or a decimal without an exponent; returns NaN for any other text. The quotient of two exact
      * numbers is rounded correctly; see Clinger, "How to read floating point numbers accurately", PLDI 1990.
      */
     static double parsePlain(Bytes text) {
@@ -93,7 +97,7 @@ public final class Scores {
         int digits = 0;
         for (int index = first; index < text.length(); index++) {
             int digit = text.at(index) - '0';
-            if (digit >= 0 && digit <= 9 && ++digits <= MAX_LONG_DIGITS) {
+            if (digit >= 0 && digit <= 9 && ++digits <= MAX_PLAIN_DIGITS) {
                 number = 10 * number + digit;
                 divisor *= 10;
             } else if (text.at(index) == '.' && divisor == 0) {
@@ -102,9 +106,10 @@ public final class Scores {
                 return Double.NaN;
             }
         }
-        return digits == 0 || (divisor > 1 && digits > MAX_EXACT_DIGITS)
-                ? Double.NaN
-                : sign * number / Math.max(1, divisor);
+        if (digits > MAX_LONG_DIGITS || (divisor > 1 && digits > MAX_EXACT_DIGITS)) {
+            return Double.parseDouble(new String(text.toArray(), StandardCharsets.ISO_8859_1));
+        }
+        return digits == 0 ? Double.NaN : sign * number / Math.max(1, divisor);
     }
 
     static Reply reply(double score) {

@@ -7,7 +7,6 @@ import io.quorate.core.collection.CollectionType;
 import io.quorate.core.collection.Dictionary;
 import io.quorate.core.collection.Item;
 import io.quorate.core.collection.PackedStrings;
-import io.quorate.core.collection.PageUnavailable;
 import io.quorate.core.collection.StoredCollection;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Budget.Usage;
@@ -128,8 +127,9 @@ public final class SetCommands {
 
     private static Reply remove(Arguments arguments, Keyspace keyspace) throws CommandException {
         StoredCollection set = open(arguments.at(1), keyspace);
-        long removed = Elements.countIf(
-                arguments.from(2), member -> set.dictionary().remove(member).isPresent());
+        long before = set.length();
+        set.dictionary().removeAll(arguments.from(2), (_, _) -> {});
+        long removed = before - set.length();
         if (removed > 0) {
             keyspace.save(arguments.at(1), set, "srem");
         }
@@ -167,7 +167,7 @@ public final class SetCommands {
             for (Item picked : RandomSample.pick(set, count, keyspace)) {
                 popped.add(picked.key());
             }
-            PageUnavailable.forEach(popped, members::remove);
+            members.removeAll(popped, (_, _) -> {});
         }
         if (!popped.isEmpty()) {
             keyspace.save(arguments.at(1), set, "spop");

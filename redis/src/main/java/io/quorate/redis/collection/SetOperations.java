@@ -51,11 +51,15 @@ final class SetOperations {
         List<Dictionary> bySize = new ArrayList<>(new LinkedHashSet<>(sets));
         bySize.sort(Comparator.comparingLong(Dictionary::size));
         Dictionary smallest = bySize.getFirst();
+        if (bySize.size() == 1) {
+            return range(smallest, 0, Math.min(smallest.size(), limit));
+        }
         PackedStrings common = new PackedStrings();
         for (long from = 0; from < smallest.size() && common.size() < limit; ) {
             long to = from + Math.min(smallest.size() - from, Math.max(from, Math.max(MIN_CHUNK, limit)));
-            PackedStrings candidates = range(smallest, from, to);
-            for (Dictionary other : bySize.subList(1, bySize.size())) {
+            PackedStrings candidates = new PackedStrings();
+            DictionaryReader.visitCommon(smallest, from, to, bySize.get(1), candidates::add);
+            for (Dictionary other : bySize.subList(2, bySize.size())) {
                 candidates = probe(candidates, other, true);
             }
             if (to - from == smallest.size()) {

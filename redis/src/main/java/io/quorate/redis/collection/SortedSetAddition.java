@@ -6,6 +6,7 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
+import io.quorate.core.redis.LeaderCommand;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.collection.StoredSortedSet.Entry;
 import java.util.ArrayList;
@@ -16,10 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
-/** One call of ZADD or ZINCRBY. */
-final class SortedSetAddition {
+/** Calls of ZADD or ZINCRBY on one key, whose changes are stored together. */
+public final class SortedSetAddition {
 
     enum Option {
         NX,
@@ -36,27 +36,84 @@ final class SortedSetAddition {
     /** Bounds the memory of the changes that are not stored yet. */
     private static final int MAX_PENDING = 4_096;
 
+    private record Call(Set<Option> options, List<Entry> entries) {}
+
     private final StoredSortedSet set;
-    private final Set<Option> options;
 
     /** By member, in the order of their first change. */
     private final Map<Bytes, Entry> pending = new LinkedHashMap<>();
 
+    private boolean hasNan;
+
+    // Those of the current call.
     private long added;
     private long updated;
     private Optional<Double> result = Optional.empty();
 
-    private SortedSetAddition(StoredSortedSet set, Set<Option> options) {
+    private SortedSetAddition(StoredSortedSet set) {
         this.set = set;
-        this.options = options;
     }
 
     static Reply run(Arguments arguments, Keyspace keyspace, Option... implied) throws CommandException {
+        return runAll(List.of(arguments), keyspace, implied).getFirst();
+    }
+
+    /** Returns a handler that runs all these calls of a command and replies with an array; empty for other commands. */
+    public static Optional<LeaderCommand> together(String name, List<Arguments> calls) {
+        Option[] implied = name.equals("ZINCRBY") ? new Option[] {Option.INCR} : new Option[0];
+        return name.equals("ZADD") || implied.length > 0
+                ? Optional.of((_, keyspace) ->
+                        keyspace.budget().endCommand(new Reply.Array(runAll(calls, keyspace, implied))))
+                : Optional.empty();
+    }
+
+    /** If one call fails, none has an effect. */
+    private static List<Reply> runAll(List<Arguments> commands, Keyspace keyspace, Option... implied)
+            throws CommandException {
+        List<Call> calls = new ArrayList<>(commands.size());
+        for (Arguments arguments : commands) {
+            calls.add(parse(arguments, implied));
+        }
+        Bytes key = commands.getFirst().at(1);
+        SortedSetAddition addition = new SortedSetAddition(StoredSortedSet.open(keyspace, key));
+        for (Arguments arguments : commands) {
+            Elements.checkLengths(arguments.from(2), keyspace);
+        }
+        List<Reply> replies = new ArrayList<>(calls.size());
+        List<String> events = new ArrayList<>(calls.size());
+        PageUnavailable.forEach(calls, call -> replies.add(addition.run(call, events)));
+        addition.store();
+        if (addition.hasNan) {
+            throw new CommandException("ERR resulting score is not a number (NaN)");
+        }
+        if (!events.isEmpty()) {
+            keyspace.save(key, addition.set.stored(), events.toArray(new String[0]));
+        }
+        return replies;
+    }
+
+    private Reply run(Call call, List<String> events) {
+        added = 0;
+        updated = 0;
+        result = Optional.empty();
+        PageUnavailable.forEach(call.entries(), entry -> add(entry, call.options()));
+        boolean increments = call.options().contains(Option.INCR);
+        if (added + updated > 0) {
+            events.add(increments ? "zincr" : "zadd");
+        }
+        hasNan |= result.isPresent() && result.get().isNaN();
+        return increments
+                ? result.filter(_ -> !hasNan).map(Scores::reply).orElse(Reply.NULL)
+                : new Reply.Int(added + (call.options().contains(Option.CH) ? updated : 0));
+    }
+
+    private static Call parse(Arguments arguments, Option... implied) throws CommandException {
         Set<Option> options = EnumSet.noneOf(Option.class);
         Collections.addAll(options, implied);
         int first = 2;
         while (first < arguments.count()
-                && Double.isNaN(Scores.parsePlain(arguments.at(first)))
+                && !arguments.at(first).isEmpty()
+                && arguments.at(first).at(0) > '9'
                 && OPTIONS.contains(arguments.keyword(first))) {
             options.add(Option.valueOf(arguments.keyword(first++)));
         }
@@ -65,19 +122,7 @@ final class SortedSetAddition {
         for (int index = first; index < arguments.count(); index += 2) {
             entries.add(new Entry(arguments.at(index + 1), Scores.parse(arguments.at(index), Errors.NOT_A_FLOAT)));
         }
-        SortedSetAddition call = new SortedSetAddition(StoredSortedSet.open(keyspace, arguments.at(1)), options);
-        Elements.checkLengths(arguments.from(first), keyspace);
-        PageUnavailable.forEach(entries, entries.size() == 1 ? entry -> call.add(entry, call.set::put) : call::collect);
-        call.store();
-        if (call.result.isPresent() && call.result.get().isNaN()) {
-            throw new CommandException("ERR resulting score is not a number (NaN)");
-        }
-        if (call.added + call.updated > 0) {
-            keyspace.save(arguments.at(1), call.set.stored(), options.contains(Option.INCR) ? "zincr" : "zadd");
-        }
-        return options.contains(Option.INCR)
-                ? call.result.map(Scores::reply).orElse(Reply.NULL)
-                : new Reply.Int(call.added + (options.contains(Option.CH) ? call.updated : 0));
+        return new Call(options, entries);
     }
 
     private static void check(Set<Option> options, int argumentCount) throws CommandException {
@@ -98,8 +143,8 @@ final class SortedSetAddition {
         }
     }
 
-    private void collect(Entry given) {
-        add(given, changed -> pending.put(changed.member(), changed));
+    private void change(Entry changed) {
+        pending.put(changed.member(), changed);
         if (pending.size() == MAX_PENDING) {
             store();
         }
@@ -113,15 +158,15 @@ final class SortedSetAddition {
         }
     }
 
-    private void add(Entry given, Consumer<Entry> change) {
+    private void add(Entry given, Set<Option> options) {
         Entry earlier = pending.get(given.member());
-        Optional<Double> before = earlier == null ? set.score(given.member()) : Optional.of(earlier.score());
+        Optional<Double> before = earlier == null ? set.score(given.member()) : Optional.of(earlier.score() + 0.0);
         if (options.contains(before.isPresent() ? Option.NX : Option.XX)) {
             return;
         }
         double score = given.score();
         if (before.isEmpty()) {
-            change.accept(given);
+            change(given);
             added++;
         } else {
             double old = before.get();
@@ -130,7 +175,7 @@ final class SortedSetAddition {
                 return;
             }
             if (score < old || score > old) {
-                change.accept(new Entry(given.member(), score));
+                change(new Entry(given.member(), score));
                 updated++;
             }
         }

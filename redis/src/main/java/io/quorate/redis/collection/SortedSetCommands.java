@@ -82,7 +82,7 @@ public final class SortedSetCommands {
 
     private static Reply remove(Arguments arguments, Keyspace keyspace) throws CommandException {
         StoredSortedSet set = StoredSortedSet.open(keyspace, arguments.at(1));
-        long removed = Elements.countIf(arguments.from(2), set::remove);
+        long removed = set.removeAll(arguments.from(2));
         if (removed > 0) {
             keyspace.save(arguments.at(1), set.stored(), "zrem");
         }

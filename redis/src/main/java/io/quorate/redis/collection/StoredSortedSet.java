@@ -174,21 +174,30 @@ public record StoredSortedSet(StoredCollection stored) {
 
     /** Like {@link #put}, for entries with distinct members. */
     void putAll(List<Entry> entries) {
-        List<Entry> replaced = new ArrayList<>();
+        if (entries.size() == 1) {
+            put(entries.getFirst());
+            return;
+        }
+        List<Item> changes = new ArrayList<>();
         stored.dictionary()
                 .putAll(
                         entries,
                         entry -> new Item(entry.member(), encode(entry.score())),
-                        (member, score) -> replaced.add(new Entry(member, decode(score))));
-        PageUnavailable.forEach(replaced, entry -> stored.primary().remove(entry.key()));
-        stored.primary().putAll(entries, entry -> new Item(entry.key(), Bytes.EMPTY), (_, _) -> {});
+                        (member, score) -> changes.add(removal(member, score)));
+        entries.forEach(entry -> changes.add(new Item(entry.key(), Bytes.EMPTY)));
+        stored.primary().putAll(changes, change -> change, (_, _) -> {});
     }
 
-    /** Returns whether the member existed. */
-    public boolean remove(Bytes member) {
-        Optional<Bytes> before = stored.dictionary().remove(member);
-        before.ifPresent(score -> stored.primary().remove(new Entry(member, decode(score)).key()));
-        return before.isPresent();
+    private static Item removal(Bytes member, Bytes score) {
+        return Item.removal(new Entry(member, decode(score)).key());
+    }
+
+    /** Returns how many of the members existed. */
+    public int removeAll(List<Bytes> members) {
+        List<Item> changes = new ArrayList<>();
+        stored.dictionary().removeAll(members, (member, score) -> changes.add(removal(member, score)));
+        stored.primary().putAll(changes, change -> change, (_, _) -> {});
+        return changes.size();
     }
 
     /** Removes a range of ranks, and returns the collection to save. */
@@ -207,7 +216,7 @@ public record StoredSortedSet(StoredCollection stored) {
         if (entries.isEmpty()) {
             stored.primary().forEach(range.from(), range.to(), this::removeFromDictionary);
         } else {
-            PageUnavailable.forEach(entries, entry -> stored.dictionary().remove(entry.member()));
+            stored.dictionary().putAll(entries, entry -> Item.removal(entry.member()), (_, _) -> {});
         }
         stored.primary().removeRange(range.from(), range.to());
         return stored;

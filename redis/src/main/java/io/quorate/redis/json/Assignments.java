@@ -43,7 +43,13 @@ final class Assignments {
         }
         Document document = call.document();
         Bytes value = Parser.canonical(arguments.at(3), call.meter(), precision);
-        assign(call, document, call.path(), value, condition, _ -> new Change(value, Reply.OK));
+        Path path = call.path();
+        if (path.isRoot() && condition.isEmpty()) {
+            // An edit would scan the value again for its depth, and copy it.
+            document.replace(value);
+        } else {
+            assign(call, document, path, value, condition, _ -> new Change(value, Reply.OK));
+        }
         document.save("json.set");
         return document.isChanged() ? Reply.OK : Reply.NULL;
     }

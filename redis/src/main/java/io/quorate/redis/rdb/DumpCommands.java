@@ -31,6 +31,9 @@ public final class DumpCommands {
     /** The elements of a payload have at most as many bytes as the longest command. */
     private static final long MAX_DUMPED_BYTES = 1L << 30;
 
+    /** The elements that are read with one descent of the tree. */
+    private static final int STEP = 256;
+
     private DumpCommands() {}
 
     public static List<CommandSpec<LeaderCommand>> all() {
@@ -57,7 +60,7 @@ public final class DumpCommands {
         long bytes = 0;
         long cursor = 0;
         do {
-            Elements.Slice slice = Elements.read(collection, cursor, Elements.MAX_LIMIT);
+            Elements.Slice slice = Elements.read(collection, cursor, Elements.MAX_LIMIT, STEP);
             for (Element element : slice.elements()) {
                 bytes += element.bytes();
                 // A stream entry is copied into a listpack before it reaches the payload.

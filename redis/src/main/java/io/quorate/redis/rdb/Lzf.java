@@ -35,8 +35,15 @@ final class Lzf {
             int count = isLiteral ? control + 1 : 2 + (control >> 5) + (control >> 5 == 7 ? in.unsignedByte() : 0);
             int distance = isLiteral ? 0 : 1 + ((control & 31) << 8 | in.unsignedByte());
             require(count <= output.length - at && distance <= at, INVALID);
-            for (; count > 0; count--, at++) {
-                output[at] = isLiteral ? (byte) in.unsignedByte() : output[at - distance];
+            for (int end = at + count; at < end; ) {
+                if (isLiteral) {
+                    Bytes part = in.take(end - at);
+                    part.copyTo(output, at);
+                    at += part.length();
+                } else {
+                    output[at] = output[at - distance];
+                    at++;
+                }
             }
         }
         remaining -= at - start;

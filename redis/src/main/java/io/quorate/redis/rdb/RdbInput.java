@@ -122,7 +122,8 @@ public final class RdbInput {
         }
     }
 
-    private Bytes take(long max) {
+    /** Returns at least one byte, as a view. */
+    Bytes take(long max) {
         require(!isAtEnd(), TOO_SHORT);
         int from = at;
         at += (int) Math.min(max, chunk.length() - at);
@@ -142,6 +143,10 @@ public final class RdbInput {
             return Bytes.EMPTY;
         }
         require(length <= Limits.MAX_STRING_BYTES, "a string is too long");
+        if (length > 0 && !isAtEnd() && length <= chunk.length() - at) {
+            at += (int) length;
+            return chunk.slice(at - (int) length, at);
+        }
         // A corrupt length must not take memory, and an array that doubles would take three times as much.
         long first = Math.min(length, PROVEN_BYTES);
         Bytes start = fill(new BytePacker((int) Math.min(first, chunk.length() - at)), first);
@@ -153,6 +158,11 @@ public final class RdbInput {
             packer.raw(take(end - position()));
         }
         return packer.toBytes();
+    }
+
+    /** Whether a string follows that is not compressed, and has less than 16 KiB. */
+    public boolean hasShortString() {
+        return peek() < LENGTH_32 || (peek() >= INTEGER && peek() < COMPRESSED);
     }
 
     public Bytes string() {

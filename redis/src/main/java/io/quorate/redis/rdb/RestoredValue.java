@@ -20,13 +20,14 @@ import io.quorate.redis.transfer.Elements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a RESTORE, decoded within the command's budget. A collection is built from its elements like any other, so no
  * payload can make it inconsistent.
  */
-final class RestoredValue {
+public final class RestoredValue {
     private static final int BYTES_PER_WORK = 16;
 
     /** The heap memory of a decoded string without its bytes, including what the reader derives from it. */
@@ -59,11 +60,29 @@ final class RestoredValue {
         if (!Payload.isIntact(payload)) {
             throw new CommandException("ERR " + Payload.NOT_INTACT);
         }
+        string = decode(() -> Payload.decodeIntact(payload, this::admit, new Meter(keyspace.budget()), this::add));
+    }
+
+    /** Takes a value that is decoded already: its elements, or else a string. */
+    public RestoredValue(Keyspace keyspace, Value plain, Optional<? extends Iterable<Element>> elements)
+            throws CommandException {
+        this.keyspace = keyspace;
+        string = decode(() -> {
+            elements.ifPresent(all -> all.forEach(element -> {
+                element.parts().forEach(part -> admit(part.length()));
+                add(element);
+            }));
+            return elements.isPresent() ? Optional.empty() : Optional.of(plain);
+        });
+    }
+
+    private Optional<Value> decode(Supplier<Optional<Value>> decoder) throws CommandException {
         try {
-            string = Payload.decodeIntact(payload, this::admit, new Meter(keyspace.budget()), this::add);
-            string.ifPresent(value -> checkLength(value.bytes().length(), false));
-            RdbException.require(string.isPresent() || collection != null, "the collection is empty");
+            Optional<Value> decoded = decoder.get();
+            decoded.ifPresent(value -> checkLength(value.bytes().length(), false));
+            RdbException.require(decoded.isPresent() || collection != null, "the collection is empty");
             RdbException.require(collection == null || build(collection), "an element is repeated");
+            return decoded;
         } catch (RdbException rejected) {
             throw new CommandException(
                     "ERR Bad data format" + (rejected.isUnsupported() ? ": " + rejected.getMessage() : ""));
@@ -123,7 +142,9 @@ final class RestoredValue {
             scored.add(new StoredSortedSet.Entry(
                     first, ValueReader.score(element.parts().getLast())));
         } else {
-            items.add(new Item(first, target.type() == CollectionType.HASH ? element.part("value") : Bytes.EMPTY));
+            items.add(new Item(
+                    first,
+                    target.type() == CollectionType.HASH ? element.parts().get(1) : Bytes.EMPTY));
         }
         if (element.kind() == Element.Kind.EXPIRING_FIELD) {
             keyspace.budget().borrow(ELEMENT_HEAP_BYTES);
@@ -164,7 +185,7 @@ final class RestoredValue {
     }
 
     /** The key must not exist. */
-    void save(Bytes key, Lifetime lifetime) {
+    public void save(Bytes key, Lifetime lifetime) {
         if (collection == null) {
             StoredString.put(keyspace, key, string.orElseThrow(), lifetime);
         } else {

@@ -1,8 +1,8 @@
 package io.quorate.redis.rdb;
 
 /** The byte that precedes a value, as in {@code rdb.h} of Redis. */
-final class ValueType {
-    static final int STRING = 0;
+public final class ValueType {
+    public static final int STRING = 0;
     static final int LIST = 1;
     static final int SET = 2;
     static final int ZSET = 3;

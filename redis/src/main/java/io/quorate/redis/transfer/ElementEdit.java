@@ -87,7 +87,8 @@ public final class ElementEdit {
             case ZSET -> {
                 var set = new StoredSortedSet(collection);
                 double score = Scores.parse(old.part("score"), Errors.NOT_A_FLOAT);
-                yield (index == FORCED || set.score(first).equals(Optional.of(score))) && set.remove(first);
+                yield (index == FORCED || set.score(first).equals(Optional.of(score)))
+                        && set.removeAll(List.of(first)) > 0;
             }
             case LIST -> {
                 boolean isThere = index < collection.length()

@@ -52,13 +52,18 @@ public final class Elements {
      * @param cursor the position of the first one
      */
     public static Slice read(StoredCollection collection, long cursor, int limit) {
+        return read(collection, cursor, limit, STEP);
+    }
+
+    /** For a caller that reads all elements anyway. With a longer step, the slice may far exceed its usual size. */
+    public static Slice read(StoredCollection collection, long cursor, int limit, int maxStep) {
         BiFunction<Long, Long, List<Element>> range = reader(collection);
         long size = switch (collection.type()) {
             case STREAM -> new StreamElements(collection).positions();
             case STRING -> 1 + collection.primary().size();
             default -> collection.length();
         };
-        int step = collection.hasOverflows() ? 1 : STEP;
+        int step = collection.hasOverflows() ? 1 : maxStep;
         long at = Math.min(cursor, size);
         long end = Math.min(size, at + limit);
         List<Element> elements = new ArrayList<>();

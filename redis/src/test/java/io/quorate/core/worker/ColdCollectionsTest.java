@@ -31,6 +31,17 @@ class ColdCollectionsTest extends RedisScenario {
     }
 
     @Test
+    void aRunOfAdditionsLoadsItsPagesTogether() {
+        send(
+                1,
+                IntStream.range(1_950, 2_050)
+                        .mapToObj(index -> "SADD set m" + index)
+                        .toArray(String[]::new));
+        awaitReply();
+        assertThat(replies()).isEqualTo(("0 ".repeat(50) + "1 ".repeat(50)).strip());
+    }
+
+    @Test
     void aScanInATransactionFiltersByType() {
         assertThat(call(1, "SADD new a;SCAN 0 TYPE set;SCAN 0 TYPE string"))
                 .isEqualTo("[1 [0 [few new set]] [0 [text]]]");

@@ -137,6 +137,22 @@ class CollectionBatchesTest extends RedisScenario {
     }
 
     @Test
+    void aRunThatExceedsItsBudgetRunsOneByOne() {
+        call(0, "RPUSH q " + ELEMENTS, "RPUSH q " + ELEMENTS);
+        String[] inserts =
+                Collections.nCopies(128, "LINSERT q BEFORE missing x").toArray(String[]::new);
+        inserts[127] = "LINSERT q BEFORE element-1 x";
+
+        assertThat(callWithLong(0, 0, inserts)).isEqualTo("-1 ".repeat(127) + "4001");
+    }
+
+    @Test
+    void eachCommandOfARunHasItsOwnReply() {
+        assertThat(call(0, "ZADD z 1 a", "ZADD z x b", "ZADD z 2 a", "ZADD z CH 3 a 4 b", "ZADD y 1 a", "ZCARD z"))
+                .isEqualTo("1 ERR value is not a valid float 0 2 1 2");
+    }
+
+    @Test
     void aWatchSeesAChangeThatFollowsItInTheSameIteration() {
         call(0, "RPUSH q a");
 

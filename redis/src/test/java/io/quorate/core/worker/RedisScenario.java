@@ -8,6 +8,7 @@ import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.core.log.Space;
@@ -37,6 +38,7 @@ abstract class RedisScenario {
     final ScenarioScript script = new ScenarioScript(cluster);
     Permissions granted = Permissions.ALL;
     List<SizeLimit> limits = List.of();
+    RedisConfig config = RedisConfig.NONE;
     long evictedKeys;
     long requestId = 1_000;
     int drawnSeeds;
@@ -60,6 +62,11 @@ abstract class RedisScenario {
             @Override
             public Permissions permissions(String user) {
                 return granted;
+            }
+
+            @Override
+            public RedisConfig config() {
+                return config;
             }
 
             @Override

@@ -107,8 +107,8 @@ class ThresholdsTest extends RedisScenario {
 
     @Test
     void aSearchOfManyPagesBecomesLong() {
-        call(1, "RPUSH list" + (" " + ELEMENT).repeat(1_500), "RPUSH list" + (" " + ELEMENT).repeat(1_500) + " last");
-        assertThat(call(1, "LPOS list last")).isEqualTo("3000");
+        call(1, "RPUSH list" + (" " + ELEMENT).repeat(2_500), "RPUSH list" + (" " + ELEMENT).repeat(2_500) + " last");
+        assertThat(call(1, "LPOS list last")).isEqualTo("5000");
         assertThat(leader().longRequests()).isOne();
     }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.collection.PackedStrings;
+import io.quorate.core.redis.Arguments;
+import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.PackedReplies;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.CommandFixture;
 import io.quorate.redis.PartitionFixture;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -34,7 +37,7 @@ class ShortcutsTest {
             String text = BigDecimal.valueOf(random.nextLong() >> random.nextInt(64), random.nextInt(20))
                     .toPlainString();
             double expected = Double.parseDouble(text);
-            assertThat(Scores.parsePlain(Bytes.utf8(text))).as(text).isIn(expected, Double.NaN);
+            assertThat(Scores.parsePlain(Bytes.utf8(text))).as(text).isEqualTo(expected);
             if (Math.abs(expected) >= 1e-3 && Math.abs(expected) < 1e4) {
                 assertThat(Scores.format(expected))
                         .isEqualTo(BigDecimal.valueOf(expected)
@@ -73,6 +76,31 @@ class ShortcutsTest {
                     .isEqualTo(partition.call("ZRANDMEMBER", "single", 10_000, "WITHSCORES"));
         }
         partition.assertConsistent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ZADD z", "ZADD z NX", "ZADD z XX CH", "ZADD z GT INCR", "ZINCRBY z"})
+    void additionsInATransactionHaveTheRepliesAndEventsOfSingleOnes(String words) {
+        CommandFixture single = new CommandFixture();
+        CommandFixture together = new CommandFixture();
+        List<String> rare = List.of("inf", "-inf", "-0", "0", "x");
+        for (int count : List.of(2, 30, 3, 400, 50, 5, 200, 9, 100)) {
+            String seed = "ZADD z -inf m" + count + " 0 m1";
+            assertThat(together.call(seed)).isEqualTo(single.call(seed));
+            List<Arguments> commands = Stream.generate(() -> words + " "
+                            + (random.nextInt(100) == 0 ? rare.get(random.nextInt(5)) : random.nextInt(9) - 4) + " m"
+                            + random.nextInt(count))
+                    .limit(count)
+                    .map(line -> new Arguments(
+                            Stream.of(line.split(" ")).map(Bytes::utf8).toList()))
+                    .toList();
+
+            assertThat(together.run(AtomicCommand.transaction(commands, Map.of())))
+                    .isEqualTo(
+                            new Reply.Array(commands.stream().map(single::run).toList()));
+            assertThat(together.events()).isEqualTo(single.events());
+            assertThat(together.call("ZRANGE z 0 -1 WITHSCORES")).isEqualTo(single.call("ZRANGE z 0 -1 WITHSCORES"));
+        }
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * WAIT and WAITAOF: finds the number of followers that have persisted this connection's writes, as the minimum over its
+ * WAIT and WAITAOF: finds the number of replicas that have persisted this connection's writes, as the minimum over its
  * partitions. Where too few have acknowledged, it writes a no-op entry and waits for that, because a replica that has
  * an entry has all earlier ones. Without a write since the last such command, only these entries count, so that a follower
  * that has failed meanwhile does not.
@@ -42,10 +42,12 @@ final class AckWait {
 
     private final Map<Integer, Optional<Bytes>> probeKeys = new HashMap<>();
     private WriteTracker writes;
+    private boolean mayHaveLost;
 
     /**
      * @param wanted the number of replicas, excluding the leader
      * @param timeoutMillis 0 to wait indefinitely
+     * @param callback receives the number of replicas, including the leader
      */
     AckWait(ClientState client, long wanted, long timeoutMillis, LongConsumer callback) {
         this.client = client;
@@ -81,6 +83,7 @@ final class AckWait {
     private void repeat() {
         probeEach(this::needsMoreAcks, () -> {
             if (remainingMillis() > 0
+                    && !mayHaveLost
                     && gateway.disconnect.isOpen()
                     && (hasTimeout || !gateway.disconnect.isInputClosed())
                     && writes.all().stream().anyMatch(this::needsMoreAcks)) {
@@ -98,7 +101,12 @@ final class AckWait {
     }
 
     private long minAcks() {
-        return writes.all().stream().mapToLong(write -> write.acks() - 1L).min().orElse(0);
+        return mayHaveLost
+                ? 0
+                : writes.all().stream()
+                        .mapToLong(WriteTracker.LastWrite::acks)
+                        .min()
+                        .orElse(1);
     }
 
     private long remainingMillis() {
@@ -123,7 +131,7 @@ final class AckWait {
         long timeoutMillis = Math.min(remainingMillis(), gateway.settings.requestTimeoutMillis());
         gateway.write(request, timeoutMillis, outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
-                writes.applied(write.partition(), applied);
+                mayHaveLost |= !writes.applied(write.partition(), applied);
             } else if (!client.permissions().canRead(key)) {
                 probeKeys.remove(write.partition());
             }

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 final class ConfigChanges {
     static final String MAXMEMORY = "maxmemory";
     static final String POLICY = "maxmemory-policy";
+    static final String APPENDFSYNC = "appendfsync";
 
     /** In Redis, {@code k} is 1,000 and {@code kb} is 1,024. */
     private static final Pattern MEMORY = Pattern.compile("(\\d{1,20})([kmg]?)(b?)");
@@ -112,6 +113,11 @@ final class ConfigChanges {
                 ofProcess.put(name, integer(name, value, 1, DescriptorBudget.PROCESS.maxClients()));
             default -> {
                 String text = value.toLowerCase(Locale.ROOT);
+                if (name.equals(APPENDFSYNC)
+                        && text.equals("always")
+                        && client.settings.config().get().isRelaxed(client.database())) {
+                    throw failed(name, "the selected database is relaxed; use 'quorate database durability'");
+                }
                 if (isWithoutEffect(name, text)) {
                     ofProcess.put(name, MEMORY.matcher(text).matches() ? Long.toString(bytes(text)) : text);
                     return true;

@@ -86,6 +86,9 @@ final class ConfigCommand {
         addConnections(client, values);
         values.put("daemonize", Boolean.getBoolean("quorate.daemon") ? "yes" : "no");
         values.put("databases", Integer.toString(Database.COUNT));
+        if (client.settings.config().get().isRelaxed(client.database())) {
+            values.replace(ConfigChanges.APPENDFSYNC, "always", "everysec");
+        }
         SizeLimit limit = client.settings.config().get().limitOf(client.database());
         values.put(ConfigChanges.MAXMEMORY, Long.toString(limit.maxBytes()));
         values.put(ConfigChanges.POLICY, limit.policy().label());

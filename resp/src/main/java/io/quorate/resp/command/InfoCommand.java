@@ -2,6 +2,7 @@ package io.quorate.resp.command;
 
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
@@ -266,7 +267,8 @@ final class InfoCommand {
     }
 
     private void resources(ClientState client, WorkerStatus status) {
-        SizeLimit limit = client.settings.config().get().limitOf(client.database());
+        RedisConfig config = client.settings.config().get();
+        SizeLimit limit = config.limitOf(client.database());
         section(
                 "Memory",
                 () -> client.registry.usage.memory(usedBytes)
@@ -286,9 +288,13 @@ final class InfoCommand {
                 aof_current_rewrite_time_sec:-1
                 aof_last_bgrewrite_status:ok
                 aof_last_write_status:%s
+                durability:%s
+                relaxed_databases:%s
                 """.formatted(
-                                        isLoading(client) ? 1 : 0,
-                                        status.checks().getOrDefault(DISK_CHECK, true) ? "ok" : "err")
+                                isLoading(client) ? 1 : 0,
+                                status.checks().getOrDefault(DISK_CHECK, true) ? "ok" : "err",
+                                config.durability().of(client.database()).label(),
+                                config.relaxedRanges())
                         + SnapshotCommands.info(client)
                         + ABSENT_PERSISTENCE);
         section("CPU", () -> client.registry.usage.cpu());

@@ -35,9 +35,8 @@ final class SnapshotCommands {
             "ERR Quorate has no stream of commands for a replica. Copy the data with 'redis-cli --rdb', or keep Redis"
                     + " current with 'quorate migrate cutover --reverse'";
 
-    private static final String NO_APPEND_ONLY_FILE =
-            "Quorate has no append-only file: every acknowledged write is in its own"
-                    + " log. For a copy of the data, use BGSAVE or 'quorate backup'";
+    private static final String NO_APPEND_ONLY_FILE = "Quorate has no append-only file: every write goes to its own"
+            + " log. For a copy of the data, use BGSAVE or 'quorate backup'";
 
     private SnapshotCommands() {}
 

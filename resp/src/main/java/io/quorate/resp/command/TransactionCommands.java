@@ -43,10 +43,14 @@ final class TransactionCommands {
     }
 
     private static Prepared waitForReplicas(Arguments arguments, ClientState client) throws CommandException {
-        return await(client, arguments.integer(1), arguments.at(2), Reply.Int::new);
+        return await(client, arguments.integer(1), arguments.at(2), TransactionCommands::followers);
     }
 
-    /** An acknowledged write is always on disk, so this differs from WAIT only in its reply. */
+    private static Reply followers(long acks) {
+        return new Reply.Int(Math.max(0, acks - 1));
+    }
+
+    /** WAIT also waits for disks, so this differs only in its reply. */
     private static Prepared waitForDisks(Arguments arguments, ClientState client) throws CommandException {
         long local = arguments.integer(1);
         if (local != 0 && local != 1) {
@@ -55,7 +59,11 @@ final class TransactionCommands {
         long replicas = Arguments.number(arguments.at(2))
                 .filter(number -> number >= 0)
                 .orElseThrow(() -> new CommandException("ERR value is out of range, must be positive"));
-        return await(client, replicas, arguments.at(3), acks -> Reply.array(Reply.ONE, new Reply.Int(acks)));
+        return await(
+                client,
+                replicas,
+                arguments.at(3),
+                acks -> Reply.array(new Reply.Int(Math.min(1, acks)), followers(acks)));
     }
 
     private static Prepared await(ClientState client, long replicas, Bytes timeout, LongFunction<Reply> reply)

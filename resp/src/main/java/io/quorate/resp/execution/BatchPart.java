@@ -10,7 +10,6 @@ import io.quorate.core.redis.RedisOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the first calls of a queue as a part of a batch, repeats it after an overload, and withdraws it if the client has
@@ -22,16 +21,13 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
 
     private final GatewayClient gateway;
     private final RedisBatchMerger merger;
-    private final CommitDelay commitDelay;
     private final SendWindow window;
     private int started;
     private long units;
     private long startNanos;
-    private long mergeNanos;
     private long timeoutMillis;
     private boolean writes;
     private boolean wasSent;
-    private RedisBatchMerger.@Nullable Kind kind;
 
     /** Whether empty commands have taken the place of the calls. */
     private boolean isWithdrawn;
@@ -39,10 +35,9 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
     private List<RedisBatch.Script> scripts = List.of();
     private Optional<Publication.Predecessor> after = Optional.empty();
 
-    BatchPart(GatewayClient gateway, RedisBatchMerger merger, CommitDelay commitDelay, SendWindow window) {
+    BatchPart(GatewayClient gateway, RedisBatchMerger merger, SendWindow window) {
         this.gateway = gateway;
         this.merger = merger;
-        this.commitDelay = commitDelay;
         this.window = window;
     }
 
@@ -51,9 +46,8 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
     /** This range of the outcome's replies answers the first calls. */
     abstract void completed(RedisOutcome outcome, int from, int to, boolean mayHaveWritten);
 
-    /** @param idleNanos how long the connection has had no call */
-    void start(CallOrder order, long nowNanos, long idleNanos) {
-        startNanos = nowNanos;
+    void start(CallOrder order) {
+        startNanos = System.nanoTime();
         timeoutMillis = gateway.settings.commandTimeoutMillis();
         started = 0;
         writes = false;
@@ -89,17 +83,7 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
                 || !scripts.isEmpty()
                 || after.isPresent()
                 || bytes > RedisBatchMerger.MAX_PART_BYTES;
-        kind = isAlone ? null : gateway.kind(mode, writes);
-        if (writes) {
-            commitDelay.submit(this::mergeWrite, idleNanos, startNanos);
-        } else {
-            merger.add(this, started, kind);
-        }
-    }
-
-    private void mergeWrite() {
-        mergeNanos = System.nanoTime();
-        merger.add(this, started, kind);
+        merger.add(this, started, isAlone ? null : gateway.kind(mode, writes));
     }
 
     /** A leader that has no memory for a large call would refuse the others too. */
@@ -182,7 +166,7 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
             if (!GatewayClient.isOverloaded(outcome)
                     || !gateway.retryLater(startNanos, gateway.settings.commandTimeoutMillis(), this::retry)) {
                 if (outcome instanceof RedisOutcome.Done) {
-                    answered(System.nanoTime());
+                    window.answered(units, partition(), writes, System.nanoTime() - startNanos);
                 } else {
                     window.failed(units);
                 }
@@ -192,13 +176,6 @@ abstract class BatchPart extends RedisBatchMerger.Part implements WorkerService.
             }
         } catch (RuntimeException failure) {
             gateway.fail(failure);
-        }
-    }
-
-    private void answered(long nowNanos) {
-        window.answered(units, partition(), writes, nowNanos - startNanos);
-        if (writes) {
-            commitDelay.committed(nowNanos - mergeNanos);
         }
     }
 

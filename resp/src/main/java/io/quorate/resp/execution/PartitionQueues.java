@@ -26,14 +26,9 @@ public final class PartitionQueues {
     private static final int MAX_SPARE_QUEUES = 16;
 
     /** What the connections of a worker share. */
-    public record Shared(
-            RedisBatchMerger merger, CommitDelay commitDelay, SendWindow.BaseLatencies latencies, Spares<Call> calls) {
-        public Shared(RedisBatchMerger.Scheduler scheduler, long commitDelayMillis) {
-            this(
-                    new RedisBatchMerger(scheduler),
-                    new CommitDelay(scheduler, commitDelayMillis, System.nanoTime()),
-                    new SendWindow.BaseLatencies(),
-                    new Spares<>(Call::new));
+    public record Shared(RedisBatchMerger merger, SendWindow.BaseLatencies latencies, Spares<Call> calls) {
+        public Shared(RedisBatchMerger.Scheduler scheduler) {
+            this(new RedisBatchMerger(scheduler), new SendWindow.BaseLatencies(), new Spares<>(Call::new));
         }
     }
 
@@ -54,11 +49,6 @@ public final class PartitionQueues {
 
     private final Deque<PartitionQueue> spare = new ArrayDeque<>();
     private long reservedBytes;
-
-    /** Whether nothing has been sent since the last call was answered. */
-    private boolean wasIdle;
-
-    private long idleSinceNanos;
 
     /** @param onReplies called after the callbacks of a part */
     public PartitionQueues(
@@ -131,24 +121,23 @@ public final class PartitionQueues {
             return false;
         }
         reservedBytes += next.discardedBytes;
-        long nowNanos = System.nanoTime();
-        long idleNanos = wasIdle ? nowNanos - idleSinceNanos : 0;
-        wasIdle = false;
-        idle.remove().start(order, nowNanos, idleNanos);
+        idle.remove().start(order);
         return true;
     }
 
     /** A linked list of calls without a reply. Its first calls are the part in flight. */
     private final class PartitionQueue extends BatchPart {
-        @Nullable Call head;
+        @Nullable
+        Call head;
 
-        @Nullable Call tail;
+        @Nullable
+        Call tail;
 
         /** The size of the replies that were discarded for lack of memory, until their calls have run again. */
         long discardedBytes;
 
         PartitionQueue() {
-            super(gateway, shared.merger(), shared.commitDelay(), window);
+            super(gateway, shared.merger(), window);
         }
 
         @Override
@@ -176,10 +165,6 @@ public final class PartitionQueues {
                 if (spare.size() < MAX_SPARE_QUEUES) {
                     spare.push(this);
                 }
-            }
-            if (queues.isEmpty()) {
-                wasIdle = true;
-                idleSinceNanos = System.nanoTime();
             }
             onReplies.run();
         }

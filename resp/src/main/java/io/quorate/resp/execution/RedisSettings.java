@@ -21,7 +21,6 @@ import java.util.function.Supplier;
  * @param port 0 picks a free port. For the TLS port and the socket, it is the first port that is on, or 0.
  * @param requestTimeoutMillis the timeout of one cluster request; a command may need several
  * @param commandTimeoutMillis how long a command on keys is retried
- * @param commitDelayMillis see {@link CommitDelay}
  * @param strictMultikey whether commands that span partitions are rejected
  * @param config the cluster's settings, with the worker's overrides
  * @param keepAliveSeconds the idle time after which a connection is probed
@@ -35,7 +34,6 @@ public record RedisSettings(
         int port,
         long requestTimeoutMillis,
         long commandTimeoutMillis,
-        long commitDelayMillis,
         int maxValueBytes,
         boolean strictMultikey,
         Supplier<RedisConfig> config,
@@ -56,7 +54,6 @@ public record RedisSettings(
                 otherPort,
                 requestTimeoutMillis,
                 commandTimeoutMillis,
-                commitDelayMillis,
                 maxValueBytes,
                 strictMultikey,
                 config,

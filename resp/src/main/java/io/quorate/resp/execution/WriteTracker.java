@@ -18,6 +18,9 @@ public final class WriteTracker {
     public record LastWrite(int partition, int acks, int replicas, int quorum) {}
 
     private final Map<Integer, LastWrite> byPartition = new HashMap<>();
+    /** The terms of the last writes, by partition, if they were acknowledged before their syncs. */
+    private final Map<Integer, Long> relaxedTerms = new HashMap<>();
+
     private Optional<Publication.Predecessor> lastPublished = Optional.empty();
     private boolean hasWritten;
 
@@ -28,14 +31,22 @@ public final class WriteTracker {
         return result;
     }
 
-    public void applied(int partition, Outcome.Applied write) {
+    /** Returns false if a power failure may have lost the last relaxed write, because this one has another leader. */
+    public boolean applied(int partition, Outcome.Applied write) {
         byPartition.put(partition, new LastWrite(partition, write.acks(), write.replicas(), write.quorum()));
+        Long term = relaxedTerms.remove(partition);
+        return term == null || term == write.revision().term();
     }
 
     void track(int partition, RedisOutcome outcome, ClusterMap map) {
         if (outcome instanceof RedisOutcome.Done done) {
             if (done.acks() > 0) {
-                applied(partition, done.acks(), map);
+                applied(partition, done.relaxedTerm() == 0 ? done.acks() : 0, map);
+                if (done.relaxedTerm() != 0) {
+                    relaxedTerms.put(partition, done.relaxedTerm());
+                } else if (!relaxedTerms.isEmpty()) {
+                    relaxedTerms.remove(partition);
+                }
             }
             if (done.publishedIndex() > 0) {
                 lastPublished = Optional.of(new Publication.Predecessor(partition, done.publishedIndex()));

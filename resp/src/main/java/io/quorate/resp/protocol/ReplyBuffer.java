@@ -29,8 +29,11 @@ public final class ReplyBuffer {
         this.allocator = allocator;
     }
 
-    /** @param receivers the connections that share the reply's memory; only the first large reply is counted in part */
-    public void add(Reply reply, int version, long memoryBytes, int receivers) {
+    /**
+     * @param receivers the connections that share the reply's memory; only the first large reply is counted in part
+     * @param followingBytes the memory of further replies that are complete, and will probably be added next
+     */
+    public void add(Reply reply, int version, long memoryBytes, int receivers, long followingBytes) {
         if (memoryBytes > LARGE_BYTES) {
             large.add(new Segment.Large(
                     new ReplyWriter(reply, version), memoryBytes / (large.isEmpty() ? receivers : 1)));
@@ -38,17 +41,19 @@ public final class ReplyBuffer {
             bytes += large.getLast().bytes();
             return;
         }
-        ByteBuf chunk =
-                segments.peekLast() instanceof Segment.Encoded(ByteBuf last) && last.readableBytes() < CHUNK_BYTES
-                        ? last
-                        : addChunk();
+        // A chunk that grows is copied. Only the memory of a string tells how much room it needs.
+        int needed = reply instanceof Reply.Bulk ? (int) memoryBytes : 0;
+        ByteBuf chunk = segments.peekLast() instanceof Segment.Encoded(ByteBuf last)
+                        && last.readableBytes() + needed < CHUNK_BYTES
+                ? last
+                : addChunk(needed == 0 ? 0 : Math.max(needed, Math.min(CHUNK_BYTES, needed + followingBytes)));
         int before = chunk.readableBytes();
         ReplyWriter.write(reply, version, chunk);
         bytes += chunk.readableBytes() - before;
     }
 
-    private ByteBuf addChunk() {
-        ByteBuf chunk = allocator.buffer(FIRST_BUFFER_BYTES);
+    private ByteBuf addChunk(long expectedBytes) {
+        ByteBuf chunk = allocator.buffer((int) Math.max(FIRST_BUFFER_BYTES, expectedBytes));
         segments.add(new Segment.Encoded(chunk));
         return chunk;
     }

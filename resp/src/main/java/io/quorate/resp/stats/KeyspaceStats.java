@@ -1,6 +1,8 @@
 package io.quorate.resp.stats;
 
+import io.quorate.core.activity.CacheUsage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /** What a worker's leaders have counted. Confined to the event loop. */
 public final class KeyspaceStats {
@@ -12,6 +14,8 @@ public final class KeyspaceStats {
 
     /** The changes of keys that any replica has applied. */
     public final LongAdder changes = new LongAdder();
+
+    public Supplier<CacheUsage> cache = () -> CacheUsage.NONE;
 
     private long hits;
     private long misses;
@@ -44,6 +48,7 @@ public final class KeyspaceStats {
 
     /** Redis and Valkey have different names for the expired fields. */
     public String info() {
+        CacheUsage usage = cache.get();
         return """
                 expired_keys:%d
                 expired_fields:%d
@@ -51,6 +56,20 @@ public final class KeyspaceStats {
                 evicted_keys:%d
                 keyspace_hits:%d
                 keyspace_misses:%d
-                """.formatted(expiredKeys, expiredFields, expiredFields, evictedKeys, hits, misses);
+                record_cache_bytes:%d
+                record_cache_limit_bytes:%d
+                record_cache_reads:%d
+                record_cache_misses:%d
+                """.formatted(
+                        expiredKeys,
+                        expiredFields,
+                        expiredFields,
+                        evictedKeys,
+                        hits,
+                        misses,
+                        usage.bytes(),
+                        usage.limitBytes(),
+                        usage.reads().orElseThrow(),
+                        usage.misses());
     }
 }

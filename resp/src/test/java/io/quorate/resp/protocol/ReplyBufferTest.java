@@ -24,7 +24,7 @@ class ReplyBufferTest {
         Reply pairs = new Reply.PairArray(Collections.nCopies(50_000, Map.entry(Reply.bulk(""), Reply.ONE)));
         ByteBuf expected = Unpooled.buffer();
         for (Reply reply : List.of(Reply.OK, LONG, Reply.ONE, new Reply.Array(List.of(pairs, LONG)), Reply.NULL)) {
-            buffer.add(reply, version, Reply.memoryBytes(reply), 1);
+            buffer.add(reply, version, Reply.memoryBytes(reply), 1, 0);
             ReplyWriter.write(reply, version, expected);
         }
 
@@ -39,9 +39,22 @@ class ReplyBufferTest {
     }
 
     @Test
+    void theChunksOfAPipelineOfStringsHaveTheirSizeAtOnce() {
+        Reply value = Reply.bulk("v".repeat(10_000));
+        long bytes = Reply.memoryBytes(value);
+        for (int following = 29; following >= 0; following--) {
+            buffer.add(value, ReplyWriter.RESP2, bytes, 1, following * bytes);
+        }
+
+        assertThat(buffer.take().capacity()).isEqualTo(ReplyBuffer.CHUNK_BYTES);
+        assertThat(buffer.take().capacity()).isEqualTo(4 * bytes);
+        assertThat(buffer.isEmpty()).isTrue();
+    }
+
+    @Test
     void subscribersShareTheMemoryOfOneLargeMessage() {
-        buffer.add(LONG, ReplyWriter.RESP2, 3_000_000, 10);
-        buffer.add(LONG, ReplyWriter.RESP2, 3_000_000, 10);
+        buffer.add(LONG, ReplyWriter.RESP2, 3_000_000, 10, 0);
+        buffer.add(LONG, ReplyWriter.RESP2, 3_000_000, 10, 0);
 
         assertThat(buffer.firstLargeBytes()).isEqualTo(300_000);
         assertThat(buffer.bytes()).isEqualTo(3_300_000);

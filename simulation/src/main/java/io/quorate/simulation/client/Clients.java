@@ -25,6 +25,7 @@ import io.quorate.simulation.limit.CacheClients;
 import io.quorate.simulation.machine.Requests;
 import io.quorate.simulation.machine.Timeline;
 import io.quorate.simulation.queue.QueueClients;
+import io.quorate.simulation.queue.RelaxedClients;
 import io.quorate.simulation.transaction.RestorePoints;
 import io.quorate.simulation.transaction.TransactionCalls;
 import java.util.HashMap;
@@ -51,6 +52,7 @@ public final class Clients {
 
     public final TransactionCalls transactions;
     public final RestorePoints restorePoints;
+    public final RelaxedClients relaxed;
     private final SimulatedCluster cluster;
     private final ReplicaChecks invariants;
     private final Partitioning partitioning;
@@ -85,6 +87,7 @@ public final class Clients {
         this.sessions = new SessionCalls(cluster);
         this.transactions = new TransactionCalls(cluster, invariants);
         this.redis = new RedisConnections(cluster, invariants, durability);
+        this.relaxed = new RelaxedClients(cluster, invariants);
         this.features = List.of(
                 transactions,
                 new QueueClients(cluster, invariants),
@@ -98,7 +101,8 @@ public final class Clients {
                 new WriteBlocks(cluster, invariants),
                 new CacheClients(cluster, invariants),
                 new CollectionWorkload(cluster, redis),
-                new PipelineWorkload(cluster, redis));
+                new PipelineWorkload(cluster, redis),
+                relaxed);
         this.restorePoints = new RestorePoints(cluster, invariants, transactions, redis::checkRestored);
         this.recorder = new CallRecorder(partitioning);
     }

@@ -70,10 +70,14 @@ final class Watcher {
     /** Resumes. A watcher that has lost its worker, or any other by chance, first reconnects to this one. */
     void maintain(SimulatedWorker any) {
         if (worker.processEpoch() != processEpoch || cluster.time.chance(RECONNECT_PROBABILITY)) {
-            boolean hasPosition = watch.hasStarted() && watch.failure().isEmpty();
-            start(any, hasPosition ? Optional.of(watch.position().text()) : Optional.empty());
+            reconnect(any);
         }
         resume();
+    }
+
+    private void reconnect(SimulatedWorker other) {
+        boolean hasPosition = watch.hasStarted() && watch.failure().isEmpty();
+        start(other, hasPosition ? Optional.of(watch.position().text()) : Optional.empty());
     }
 
     /** Connects to a worker, using only the text form of the position, if there is one. */
@@ -89,8 +93,8 @@ final class Watcher {
     }
 
     void resume() {
-        if (watch.failure().isPresent()) {
-            start(worker, Optional.empty());
+        if (watch.failure().isPresent() || worker.processEpoch() != processEpoch) {
+            reconnect(worker);
         }
         watch.retry();
         consume();

@@ -5,6 +5,7 @@ import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.cluster.Watermark;
 import io.quorate.core.controller.state.ClusterSettings;
+import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RetainedConfiguration;
@@ -40,6 +41,11 @@ record BuggyControllerRules(Optional<InjectedBug> bug, int partitions, int initi
         }
         Configuration last = partition.retained().getLast().configuration();
         return ControllerRules.count(last, replied) >= last.fenceQuorum();
+    }
+
+    @Override
+    public boolean distrustsRestartedMember(ClusterState state) {
+        return !is(InjectedBug.RESTARTED_MEMBER_DECIDES) && STANDARD.distrustsRestartedMember(state);
     }
 
     @Override

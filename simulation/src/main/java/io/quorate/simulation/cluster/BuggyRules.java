@@ -33,6 +33,13 @@ record BuggyRules(InjectedBug bug) implements Rules {
     }
 
     @Override
+    public long released(Configuration configuration, long ownWritten, long[] others, long barrier) {
+        return is(InjectedBug.RELEASE_WITHOUT_QUORUM)
+                ? ownWritten
+                : STANDARD.released(configuration, ownWritten, others, barrier);
+    }
+
+    @Override
     public boolean serves(long commitIndex, long barrier) {
         return is(InjectedBug.SERVE_BEFORE_BARRIER) || STANDARD.serves(commitIndex, barrier);
     }

@@ -31,6 +31,9 @@ public final class Coverage {
         FOLLOWING,
         /** The log has entries that are not committed. */
         UNCOMMITTED_TAIL,
+        /** A leader has acknowledged a relaxed write that is not committed. */
+        RELEASED,
+
         /** The disk has not synced everything that was written. */
         UNSYNCED_TAIL,
         /** The disk backlog is so large that entries from other leaders are rejected. */
@@ -131,6 +134,9 @@ public final class Coverage {
         RESTORE_RESOLVED_LARGE_WRITE,
         /** EXEC failed because a watched key had been created and removed. */
         WATCH_NOTICED_REMOVAL,
+        /** Power failures have lost an acknowledged write of a relaxed database. */
+        RELAXED_WRITE_LOST,
+
         PAGE_LISTED,
         UPGRADE_ROLLED_BACK,
         UPGRADE_DONE,

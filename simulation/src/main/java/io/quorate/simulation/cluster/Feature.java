@@ -30,6 +30,9 @@ public enum Feature {
     /** Keys of more than 4 KiB. */
     LONG_KEYS(0.3),
 
+    /** A database whose replies do not wait for disks. */
+    RELAXED(0.3),
+
     /** JSON documents. */
     DOCUMENTS(0.3),
     /** Search indexes. Without it, the workers have no search engine. */

@@ -152,7 +152,16 @@ public enum InjectedBug {
     LEVEL_IGNORES_THE_SILENT("the feature level rises regardless of unreachable nodes"),
     SURVIVOR_DOES_NOT_LISTEN("a controller that outlived its group trusts its own stale metadata"),
     TWO_CONTROLLERS_DECIDE("a replaced controller keeps electing leaders in the same terms"),
-    IGNORE_SICK_WORKERS("the controller considers every worker fit that sends heartbeats");
+    IGNORE_SICK_WORKERS("the controller considers every worker fit that sends heartbeats"),
+    RELEASE_WITHOUT_QUORUM("a relaxed write is acknowledged as soon as the leader has written it"),
+    RELEASE_BEFORE_WRITE("a relaxed write is acknowledged while it is only in the memory of processes"),
+    RESTARTED_MEMBER_DECIDES("an election trusts a member that may have lost relaxed writes in a power failure"),
+    RELAXED_CROSSES_DATABASES(
+            Rule.RELAXED_STAYS_IN_DATABASE,
+            "a transaction that also changes a durable database is acknowledged before its commit"),
+    READ_MISSES_RELAXED_WRITE(
+            Rule.READ_SEES_RELAXED_WRITES,
+            "reads and scans see only committed entries, although later ones were acknowledged");
 
     private final @Nullable Rule skipped;
     private final String description;
@@ -186,6 +195,35 @@ public enum InjectedBug {
                     POP_BEFORE_COMMIT,
                     TIMEOUT_ABANDONS_POP,
                     FAILOVER_FORGETS_WAITERS -> List.of(Feature.COLLECTIONS);
+            case LONG_REQUEST_LOCKS_NOTHING,
+                    LONG_REQUEST_READS_LOCKED_KEYS,
+                    SNAPSHOT_OMITS_UNCOMMITTED,
+                    UNDECLARED_KEYS_UNCHECKED,
+                    DECIDED_BEFORE_STAGED,
+                    STAGED_PARTS_FORGOTTEN,
+                    FRESH_PAGES_FORGOTTEN,
+                    LONG_EXEC_MISSES_REMOVAL -> List.of(Feature.LONG_REQUESTS);
+            case RESTORE_IGNORES_LARGE_WRITE, LARGE_WRITES_STARVE_BACKUP ->
+                List.of(Feature.LONG_REQUESTS, Feature.BACKUPS);
+            case DELIVERY_LEASE_NEVER_ENDS -> List.of(Feature.REDELIVERY);
+            case EVICTION_IN_KEY_ORDER, EVICTION_IGNORES_SIZES -> List.of(Feature.SIZE_LIMITS);
+            case EXPORT_READS_CURRENT_STATE -> List.of(Feature.EXPORT_SNAPSHOTS);
+            case EXPORT_DIVIDES_WRITE -> List.of(Feature.EXPORT_SNAPSHOTS, Feature.LONG_REQUESTS);
+            case FAILOVER_FORGETS_READ_ONLY, CHANGED_KEYS_HIDE_GAP -> List.of(Feature.READ_ONLY_DATABASES);
+            case SEARCH_IGNORES_CHANGES, SEARCH_IGNORES_EXPIRY -> List.of(Feature.SEARCH);
+            case SEARCH_DIVIDES_WRITE -> List.of(Feature.SEARCH, Feature.LONG_REQUESTS);
+            case RELEASE_WITHOUT_QUORUM,
+                    RELEASE_BEFORE_WRITE,
+                    RESTARTED_MEMBER_DECIDES,
+                    RELAXED_CROSSES_DATABASES,
+                    READ_MISSES_RELAXED_WRITE -> List.of(Feature.RELAXED);
+            case LEVEL_IGNORES_THE_SILENT -> List.of(Feature.UPGRADE);
+            default -> needsOfTransactions();
+        };
+    }
+
+    private List<Feature> needsOfTransactions() {
+        return switch (this) {
             case READ_KEYS_NOT_LOCKED,
                     VOTE_BEFORE_COMMIT,
                     FAILOVER_FORGETS_LOCKS,
@@ -210,24 +248,6 @@ public enum InjectedBug {
                     LOCKS_IN_ANY_ORDER,
                     LISTING_WITHOUT_PAUSE -> List.of(Feature.TRANSACTIONS);
             case TRANSACTIONS_IGNORE_ROUNDS, DIRECTIVES_IGNORE_ROUNDS -> List.of(Feature.TRANSACTIONS, Feature.BACKUPS);
-            case LONG_REQUEST_LOCKS_NOTHING,
-                    LONG_REQUEST_READS_LOCKED_KEYS,
-                    SNAPSHOT_OMITS_UNCOMMITTED,
-                    UNDECLARED_KEYS_UNCHECKED,
-                    DECIDED_BEFORE_STAGED,
-                    STAGED_PARTS_FORGOTTEN,
-                    FRESH_PAGES_FORGOTTEN,
-                    LONG_EXEC_MISSES_REMOVAL -> List.of(Feature.LONG_REQUESTS);
-            case RESTORE_IGNORES_LARGE_WRITE, LARGE_WRITES_STARVE_BACKUP ->
-                List.of(Feature.LONG_REQUESTS, Feature.BACKUPS);
-            case DELIVERY_LEASE_NEVER_ENDS -> List.of(Feature.REDELIVERY);
-            case EVICTION_IN_KEY_ORDER, EVICTION_IGNORES_SIZES -> List.of(Feature.SIZE_LIMITS);
-            case EXPORT_READS_CURRENT_STATE -> List.of(Feature.EXPORT_SNAPSHOTS);
-            case EXPORT_DIVIDES_WRITE -> List.of(Feature.EXPORT_SNAPSHOTS, Feature.LONG_REQUESTS);
-            case FAILOVER_FORGETS_READ_ONLY, CHANGED_KEYS_HIDE_GAP -> List.of(Feature.READ_ONLY_DATABASES);
-            case SEARCH_IGNORES_CHANGES, SEARCH_IGNORES_EXPIRY -> List.of(Feature.SEARCH);
-            case SEARCH_DIVIDES_WRITE -> List.of(Feature.SEARCH, Feature.LONG_REQUESTS);
-            case LEVEL_IGNORES_THE_SILENT -> List.of(Feature.UPGRADE);
             default -> List.of();
         };
     }

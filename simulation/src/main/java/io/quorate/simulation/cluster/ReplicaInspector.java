@@ -5,6 +5,7 @@ import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.PartitionState;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.Space;
 import io.quorate.core.replica.ReplicaRoles;
@@ -75,6 +76,11 @@ public final class ReplicaInspector {
     boolean isIn(Coverage.Step step, WorkerCore core, ClusterState state) {
         return switch (step) {
             case LEADING -> established();
+            case RELEASED ->
+                roles.leader()
+                        .map(leader -> leader.quorum.relaxed)
+                        .filter(relaxed -> relaxed.size() == 0 && relaxed.lastIndex(Database.SHARDED) > 0)
+                        .isPresent();
             case BEFORE_BARRIER -> leads() && !established();
             case SUPERSEDED ->
                 leads()

@@ -15,6 +15,7 @@ import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.controller.state.ControllerRules;
 import io.quorate.core.controller.state.PartitionState;
 import io.quorate.core.controller.state.RetainedConfiguration;
+import io.quorate.core.log.Entry;
 import io.quorate.core.log.LogRecord;
 import io.quorate.core.replica.rules.Rules;
 import io.quorate.simulation.machine.Requests;
@@ -52,6 +53,10 @@ public final class SimulatedCluster {
     public final Releases releases;
     public final Coverage coverage = new Coverage();
     public final LongLockWaits longLockWaits;
+
+    /** The entries that some worker had written, but not synced, when it lost power. */
+    public final List<Entry> lostInPowerFailures = new ArrayList<>();
+
     private final long seed;
     private final boolean drift;
     private final Optional<InjectedBug> bug;
@@ -180,7 +185,7 @@ public final class SimulatedCluster {
 
     /** Whether some clients use Redis commands that stay in one partition. */
     public boolean hasRedisClients() {
-        return hasLargeEntries() || has(Feature.PIPELINES) || has(Feature.DOCUMENTS);
+        return hasLargeEntries() || has(Feature.PIPELINES) || has(Feature.DOCUMENTS) || has(Feature.RELAXED);
     }
 
     /** Whether one entry can exceed the smallest limit on the backlog of a disk. */

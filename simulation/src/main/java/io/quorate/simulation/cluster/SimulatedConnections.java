@@ -132,11 +132,7 @@ final class SimulatedConnections implements Withdrawals {
                     id,
                     new ClientReply.Executed(
                             outcome instanceof RedisOutcome.Done done
-                                    ? new RedisOutcome.Done(
-                                            done.replies().subList(from, to),
-                                            done.acks(),
-                                            done.publishedIndex(),
-                                            done.isRetry())
+                                    ? done.with(done.replies().subList(from, to))
                                     : outcome));
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SalvageRecord;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.controller.ControllerCore;
@@ -81,6 +82,10 @@ public final class SimulatedControllers {
     /** Changes the settings. Like a drain and a salvage, it needs an active controller, and is otherwise lost. */
     public void configure(int replicas, int writeQuorum) {
         submit(new AdminRequest.Configure(new SettingChange(Optional.of(replicas), Optional.of(writeQuorum))));
+    }
+
+    public void configure(RedisConfig config) {
+        submit(new AdminRequest.SetRedis(config));
     }
 
     /** Starts or cancels a drain. */

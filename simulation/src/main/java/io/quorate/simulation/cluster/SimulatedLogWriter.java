@@ -16,6 +16,9 @@ final class SimulatedLogWriter {
     private static final long MIN_SYNC_NANOS = 100_000;
     private static final long SICK_POLL_NANOS = 50_000_000;
 
+    /** How often a record finds no room among those that the operating system holds. */
+    private static final double FULL_PROBABILITY = 0.1;
+
     /** The worker whose log this is. */
     interface Host {
         SimulatedDisk disk();
@@ -39,6 +42,9 @@ final class SimulatedLogWriter {
     private long syncs;
     private long syncNanos;
 
+    /** The records up to here survive the process, if the machine keeps running. */
+    long writtenSequence;
+
     /** While the disk is sick, a sync ends only when it has taken this long. */
     long minSyncNanos;
 
@@ -59,6 +65,7 @@ final class SimulatedLogWriter {
         syncing = false;
         syncs = 0;
         syncNanos = 0;
+        writtenSequence = 0;
     }
 
     HealthMonitor.Syncs syncs() {
@@ -77,6 +84,15 @@ final class SimulatedLogWriter {
         write();
     }
 
+    /** Hands the records to the operating system if a relaxed database needs that. */
+    void handOver(WorkerCore core) {
+        long last = worker.disk().lastSequence();
+        if (last > writtenSequence && core.awaitsWritten(last) && !time.chance(FULL_PROBABILITY)) {
+            writtenSequence = last;
+            worker.submit(running -> running.written(last, worker.now()));
+        }
+    }
+
     private void write() {
         if (!syncing) {
             syncing = true;
@@ -84,13 +100,13 @@ final class SimulatedLogWriter {
             long upTo = worker.disk().lastSequence();
             long maxNanos = worker.maxSyncMicros() * 1_000;
             long minNanos = isSteady ? maxNanos * 3 / 4 : MIN_SYNC_NANOS;
-            worker.whileAlive(time.random.nextLong(minNanos, maxNanos), () -> written(upTo));
+            worker.whileAlive(time.random.nextLong(minNanos, maxNanos), () -> synced(upTo));
         }
     }
 
-    private void written(long upTo) {
+    private void synced(long upTo) {
         if (time.nanos() - startNanos < minSyncNanos) {
-            worker.whileAlive(SICK_POLL_NANOS, () -> written(upTo));
+            worker.whileAlive(SICK_POLL_NANOS, () -> synced(upTo));
             return;
         }
         syncs++;

@@ -1,6 +1,7 @@
 package io.quorate.simulation.cluster;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Space;
 import io.quorate.core.redis.Arguments;
@@ -28,6 +29,7 @@ public final class SimulatedRedis implements RedisEnvironment {
     private static final Bytes EXISTS = Bytes.utf8("EXISTS");
 
     private final Supplier<List<SizeLimit>> limits;
+    private final Supplier<RedisConfig> config;
     private final boolean forgetsReadOnly;
     private final Supplier<SimulatedDisk> disk;
     private final BooleanSupplier isSlow;
@@ -35,10 +37,12 @@ public final class SimulatedRedis implements RedisEnvironment {
 
     SimulatedRedis(
             Supplier<List<SizeLimit>> limits,
+            Supplier<RedisConfig> config,
             boolean forgetsReadOnly,
             Supplier<SimulatedDisk> disk,
             BooleanSupplier isSlow) {
         this.limits = limits;
+        this.config = config;
         this.forgetsReadOnly = forgetsReadOnly;
         this.disk = disk;
         this.isSlow = isSlow;
@@ -71,6 +75,11 @@ public final class SimulatedRedis implements RedisEnvironment {
     @Override
     public List<SizeLimit> sizeLimits() {
         return limits.get();
+    }
+
+    @Override
+    public RedisConfig config() {
+        return config.get();
     }
 
     @Override

@@ -219,6 +219,7 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
                 now());
         core.attach(new SimulatedRedis(
                 () -> cluster.redisConfig().limits(),
+                () -> cluster.controllers.committedState().redisConfig(),
                 cluster.hasBug(InjectedBug.FAILOVER_FORGETS_READ_ONLY),
                 this::disk,
                 () -> cluster.hasRedisClients() && cluster.time.chance(SimulatedRedis.SLOW_READ_PROBABILITY)));
@@ -272,9 +273,14 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
         return loop.isPaused();
     }
 
-    /** Kills the process. A prefix of the unsynced log may survive. */
+    /** Kills the process, or the whole machine. A prefix of the unsynced log may survive, and in the first case all that was written. */
     public void crash() {
-        stop(disk.lastSequence() - time.random.nextLong(0, 6));
+        long surviving = disk.lastSequence() - time.random.nextLong(0, 6);
+        if (log.writtenSequence > surviving && time.chance(0.5)) {
+            surviving = cluster.hasBug(InjectedBug.RELEASE_BEFORE_WRITE) ? surviving : log.writtenSequence;
+            log.writtenSequence = 0;
+        }
+        stop(surviving);
         refuseConnections();
     }
 
@@ -290,6 +296,7 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
         recoveredWhileDown = null;
         loop.stop();
         store.stop();
+        cluster.lostInPowerFailures.addAll(disk.unsynced(survivingSequence, log.writtenSequence));
         disk.crash(survivingSequence);
         cluster.network.disconnect(id);
         heartbeats.stop();
@@ -482,6 +489,7 @@ public final class SimulatedWorker implements SimulatedLogWriter.Host {
         backlogNanos = hadBacklog || running.backpressure().diskIsBehind() ? cluster.time.nanos() : backlogNanos;
         cluster.observer().onIterationEnd(this, running);
         effects.forEach(effect -> execute(effect));
+        log.handOver(running);
         if (connections().hasUnsent()) {
             whileAlive(0, () -> submit(_ -> {}));
         }

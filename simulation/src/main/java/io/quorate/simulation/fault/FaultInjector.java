@@ -6,6 +6,7 @@ import io.quorate.core.worker.WorkerCore;
 import io.quorate.simulation.check.DurabilityCheck;
 import io.quorate.simulation.cluster.Coverage;
 import io.quorate.simulation.cluster.FaultKind;
+import io.quorate.simulation.cluster.Feature;
 import io.quorate.simulation.cluster.InjectedBug;
 import io.quorate.simulation.cluster.SimulatedCluster;
 import io.quorate.simulation.cluster.SimulatedController;
@@ -100,7 +101,10 @@ public final class FaultInjector {
     /** Fires an armed fault if the worker is in its trigger step. */
     public void afterIteration(SimulatedWorker worker, WorkerCore core) {
         for (Armed armed : waiting) {
-            if (Coverage.isIn(core, armed.step(), cluster.controllers.committedState())) {
+            ClusterState state = cluster.controllers.committedState();
+            // No fault is planned for that step, because few runs have it.
+            if (Coverage.isIn(core, armed.step(), state)
+                    || (cluster.has(Feature.RELAXED) && Coverage.isIn(core, Coverage.Step.RELEASED, state))) {
                 fire(armed, worker, 1);
                 return;
             }

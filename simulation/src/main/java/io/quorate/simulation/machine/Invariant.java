@@ -10,6 +10,8 @@ public enum Invariant {
     STATE_FOLLOWS_FROM_LOG("a replica's state equals the result of the committed log up to its applied index"),
     ACKNOWLEDGED_IS_FENCE_PROOF("every acknowledged write and committed entry is in the log that wins any election"),
     ACKNOWLEDGED_IS_COMMITTED("an acknowledged write is committed under its revision"),
+    RELAXED_SURVIVES(
+            "an acknowledged relaxed write survives killed processes, a lost disk, and the power failure of one machine"),
     CONDITIONS_FOLLOW_THE_LOG("a condition is evaluated against the preceding log"),
     REPEATED_IS_DONE_ONCE("an idempotent write takes effect at most once, however often and wherever it is retried"),
     REFUSED_IS_NOT_APPLIED("a write rejected as not applied is never committed"),

@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** A worker's disk, with a log and a store. Both lose unsynced data in a crash. */
 public final class SimulatedDisk {
@@ -89,6 +90,17 @@ public final class SimulatedDisk {
 
     public void release(long belowSequence) {
         log.removeIf(logged -> logged.sequence() < belowSequence);
+    }
+
+    /** Returns the entries in the records {@code (after, upTo]} that are not synced. */
+    public List<Entry> unsynced(long after, long upTo) {
+        return log.reversed().stream()
+                .takeWhile(logged -> logged.sequence() > Math.max(after, durableSequence))
+                .filter(logged -> logged.sequence() <= upTo)
+                .flatMap(logged -> logged.record() instanceof LogRecord.EntryWritten written
+                        ? Stream.of(written.entry())
+                        : Stream.empty())
+                .toList();
     }
 
     /** Discards unsynced data, except for the log records up to {@code survivingSequence}. */

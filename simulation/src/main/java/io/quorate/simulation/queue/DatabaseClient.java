@@ -126,8 +126,12 @@ public abstract class DatabaseClient extends FeatureClient {
 
     /** Lets time pass until a batch has its reply. Nothing may fail meanwhile. */
     public Reply await(RedisBatch batch) {
+        return await(cluster.anyRunningWorker().orElseThrow(), batch);
+    }
+
+    public Reply await(SimulatedWorker worker, RedisBatch batch) {
         List<RedisOutcome> outcome = new ArrayList<>();
-        send(batch, outcome::add);
+        send(worker, batch, outcome::add);
         if (!await(() -> !outcome.isEmpty()) || !(outcome.getFirst() instanceof RedisOutcome.Done)) {
             throw violation(Invariant.CALM_SUCCEEDS, "without faults, %s returned %s".formatted(batch, outcome));
         }

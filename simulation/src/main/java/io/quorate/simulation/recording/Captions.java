@@ -140,6 +140,7 @@ public final class Captions {
             case Replication.NoReplica _,
                     Replication.Traced _,
                     Replication.Backlog _,
+                    Replication.Written _,
                     Replication.SnapshotAck _,
                     Replication.ChecksumReply _ -> "";
         };

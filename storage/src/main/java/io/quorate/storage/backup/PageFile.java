@@ -6,6 +6,7 @@ import io.quorate.core.collection.PageSource;
 import io.quorate.core.wire.KeyRecordsV1;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.storage.ChunkedSnapshotSource;
+import io.quorate.storage.ExternalSort;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -37,7 +38,7 @@ final class PageFile implements PageSource, AutoCloseable {
         close();
         ChunkedSnapshotSource chunks = new ChunkedSnapshotSource(pages, 0, () -> {});
         try {
-            FileChannel filled = ChangeSorter.temporaryFile(directory);
+            FileChannel filled = ExternalSort.temporaryFile(directory);
             file = filled;
             for (Optional<Bytes> block = chunks.next(BLOCK_BYTES);
                     block.isPresent();

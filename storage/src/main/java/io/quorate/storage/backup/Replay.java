@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * writes that are open at the restore point are resolved, as a new leader would. Keys are returned with wall-clock times. Not thread-safe.
  */
 public final class Replay implements AutoCloseable {
-    private static final long SORT_BYTES = 16 << 20;
+    private static final int SORT_BYTES = 16 << 20;
 
     /** An expiry time that has passed by any clock. */
     private static final long ALREADY_EXPIRED_MILLIS = 1;

@@ -25,18 +25,16 @@ public final class RestoredSettings {
         RedisConfig fallback = latest.equals(RedisConfig.NONE) ? own : latest;
         if (point.redis().isPresent()) {
             RedisConfig then = point.redis().get();
-            return then.equals(RedisConfig.NONE) && latest.equals(then) ? withoutLimits(own) : then;
+            return then.equals(RedisConfig.NONE) && latest.equals(then)
+                    ? own.withoutLimits().with(then.durability())
+                    : then;
         }
         // The label has only the latest limits. An earlier state may exceed them, and eviction cannot be undone.
-        return fallback.limits().isEmpty() || isLatest(archive, point) ? fallback : withoutLimits(fallback);
+        return fallback.limits().isEmpty() || isLatest(archive, point) ? fallback : fallback.withoutLimits();
     }
 
     private static boolean isLatest(Archive archive, RestorePoint point) {
         List<RestorePoints.Span> spans = new RestorePoints(new Catalog(archive, Catalog.Check.EXISTS)).spans();
         return !spans.isEmpty() && spans.getLast().last().point().equals(point);
-    }
-
-    private static RedisConfig withoutLimits(RedisConfig config) {
-        return new RedisConfig(config.profile(), config.database(), config.redeliver(), config.allowFlush(), List.of());
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.storage.log;
 
-/** Receives durability and failure notifications. Callbacks block the writer, so they must return quickly. */
+/** Receives durability and failure notifications. Callbacks block the writers, so they must return quickly. */
 public interface LogListener {
-    /** All records up to {@code sequence} are durable. Called on the writer thread, in increasing order. */
+    /** All records up to {@code sequence} are durable. Called on one writer thread at a time, in increasing order. */
     void durable(long sequence);
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.storage.log;
 
+import io.quorate.api.Bytes;
 import io.quorate.storage.log.SegmentChain.BlockLocation;
 import io.quorate.storage.log.SegmentReader.ReadWindow;
 import io.quorate.storage.log.block.BlockBuffer;
@@ -15,16 +16,19 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Recovers the log in a directory: replays it, discards a torn last block, and starts a new segment.
+ * Recovers the log in a directory: replays it, discards a torn tail, and starts a new segment.
  *
  * <p>The last valid block is copied to the start of the new segment. This makes it durable even if it was read from the
- * page cache, permanently supersedes the torn bytes before recovery is reported, and ensures that nothing is appended
+ * page cache, permanently supersedes the torn tail and any valid blocks in it before recovery is reported, and ensures that nothing is appended
  * to a segment from before the restart. Segments that hold only that block are recycled afterwards.
+ *
+ * <p>The {@link UnsyncedRecords} that continue the log are then appended to it, and replayed like the others.
  */
 public final class LogOpener {
     private final LogFiles files;
@@ -45,7 +49,7 @@ public final class LogOpener {
      * Replays the log into the visitor and opens it for appends. Blocks until the replay is complete. The directory
      * need not exist; the caller must ensure that only one process uses it.
      *
-     * @throws IOException on an I/O error; the log's records are unchanged
+     * @throws IOException on an I/O error; no record is lost
      */
     public static RecoveredLog open(Path directory, LogSettings settings, RecordVisitor visitor, LogListener listener)
             throws IOException {
@@ -62,16 +66,38 @@ public final class LogOpener {
     RecoveredLog open(RecordVisitor visitor, Consumer<SharedLog> starter) throws IOException {
         return switch (new LogScan(files, visitor, window).scan()) {
             case ScanResult.Unusable unusable -> unusable.outcome();
-            case ScanResult.New created -> opened(create(created), 1, starter);
-            case ScanResult.Intact intact ->
-                opened(resume(intact), intact.segments().getFirst().firstSequence(), starter);
+            case ScanResult.New created -> opened(create(created), 1, Map.of(), visitor, starter);
+            case ScanResult.Intact intact -> {
+                Map<Long, Bytes> unsynced =
+                        UnsyncedRecords.read(files, intact.last().header().logId());
+                yield opened(resume(intact), intact.segments().getFirst().firstSequence(), unsynced, visitor, starter);
+            }
         };
     }
 
-    private RecoveredLog opened(SharedLog.Start start, long firstSequence, Consumer<SharedLog> starter) {
+    private RecoveredLog opened(
+            SharedLog.Start start,
+            long firstSequence,
+            Map<Long, Bytes> unsynced,
+            RecordVisitor visitor,
+            Consumer<SharedLog> starter)
+            throws IOException {
         SharedLog log = new SharedLog(start, files, settings, listener);
+        for (long next = log.durableSequence() + 1; unsynced.containsKey(next); next++) {
+            Bytes record = unsynced.get(next);
+            visitor.record(log.append(record.asBuffer()), record);
+        }
+        for (LogWriter.Step step = log.writeOnce(); step != LogWriter.Step.IDLE; step = log.writeOnce()) {
+            if (step == LogWriter.Step.STARVED) {
+                start.allocator().prepare();
+            }
+        }
+        if (files.names().contains(UnsyncedRecords.NAME)) {
+            files.delete(UnsyncedRecords.NAME);
+            files.sync();
+        }
         starter.accept(log);
-        return new RecoveredLog.Clean(log, firstSequence, start.info().lastSequence());
+        return new RecoveredLog.Clean(log, firstSequence, log.durableSequence());
     }
 
     private SharedLog.Start create(ScanResult.New created) throws IOException {
@@ -85,9 +111,7 @@ public final class LogOpener {
 
     private SharedLog.Start resume(ScanResult.Intact intact) throws IOException {
         BlockBuffer copy = copyOf(intact.last());
-        if (intact.last().offset() == 0) {
-            rewrite(intact.last(), copy);
-        }
+        sync(intact.last(), copy);
         SegmentAllocator allocator = allocator();
         for (long segmentId : intact.unused()) {
             allocator.recycle(segmentId);
@@ -123,13 +147,15 @@ public final class LogOpener {
     }
 
     /**
-     * A segment's only block may have been read from the page cache. If it were lost after the next segment has
-     * started, its segment would look corrupt until it is recycled.
+     * The blocks that were in flight may have been read from a cache. If one were lost after the next segment has started,
+     * its segment would look corrupt. A segment's only block is also written again, because its sync may have failed.
      */
-    private void rewrite(BlockLocation only, BlockBuffer copy) throws IOException {
-        BlockHeader header = only.header();
-        try (SegmentFile file = files.open(SegmentNames.SEGMENT.of(only.segmentId()))) {
-            file.write(copy.seal(only.segmentId(), header.logId(), header.number(), header.durableNumber()), 0);
+    private void sync(BlockLocation last, BlockBuffer copy) throws IOException {
+        BlockHeader header = last.header();
+        try (SegmentFile file = files.open(SegmentNames.SEGMENT.of(last.segmentId()))) {
+            if (last.offset() == 0) {
+                file.write(copy.seal(last.segmentId(), header.logId(), header.number(), header.durableNumber()), 0);
+            }
             file.sync();
         }
     }
@@ -148,7 +174,7 @@ public final class LogOpener {
             throws IOException {
         allocator.prepare();
         OpenSegment segment = Objects.requireNonNull(allocator.take());
-        segment.write(first.seal(segment.segmentId, logId, number, number - 1));
+        segment.write(first.seal(segment.segmentId, logId, number, number - 1), segment.reserve(first.blockBytes()));
         SegmentInfo info =
                 new SegmentInfo(segment.segmentId, first.firstSequence(), first.lastSequence(), segment.sizeBytes);
         return new SharedLog.Start(logId, number, segment, info, older, allocator);

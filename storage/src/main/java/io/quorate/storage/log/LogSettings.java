@@ -56,6 +56,11 @@ public record LogSettings(
         return new LogSettings(16 << 20, 1 << 20, SharedLog.MAX_RECORD_BYTES, 16 << 20, 2, DirectWrites.WHEN_POSSIBLE);
     }
 
+    /** The size of the file of {@link UnsyncedRecords}. */
+    int unsyncedBytes() {
+        return 4 * blockBytes;
+    }
+
     long pendingLimitBytes() {
         return (long) PENDING_LIMIT_FACTOR * maxPendingBytes;
     }

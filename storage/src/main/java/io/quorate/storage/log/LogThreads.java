@@ -2,12 +2,15 @@ package io.quorate.storage.log;
 
 import io.quorate.platform.threads.ForegroundThread;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** The log's writer thread and maintenance thread. Both sleep when idle. */
+/** The log's writer threads, one for each block that may be in flight, and its maintenance thread. All sleep when idle. */
 final class LogThreads {
     private static final long RETRY_MILLIS = 500;
 
     private final SharedLog log;
+    private final List<Thread> furtherWriters;
     private final Thread writer;
     private final Thread maintainer;
     private volatile boolean closing;
@@ -15,16 +18,21 @@ final class LogThreads {
 
     LogThreads(SharedLog log) {
         this.log = log;
-        writer = Thread.ofPlatform().daemon().name("quorate-log-writer").unstarted(this::write);
+        Thread.Builder writers = Thread.ofPlatform().daemon().name("quorate-log-writer");
+        furtherWriters = Stream.generate(() -> writers.unstarted(this::write))
+                .limit(SyncDepth.MAX_DEPTH - 1)
+                .toList();
+        writer = writers.unstarted(this::writeAndClose);
         maintainer = Thread.ofPlatform().daemon().name("quorate-log-segments").unstarted(this::maintain);
     }
 
     void start() {
+        furtherWriters.forEach(Thread::start);
         writer.start();
         maintainer.start();
     }
 
-    /** Waits until all pending records are written, or writing fails, and both threads have exited. */
+    /** Waits until all pending records are written, or writing fails, and all threads have exited. */
     void stop() {
         closing = true;
         log.writerWakeup.signal();
@@ -37,39 +45,37 @@ final class LogThreads {
     private void write() {
         try {
             ForegroundThread scheduling = new ForegroundThread();
-            boolean more = true;
-            while (more && !log.hasFailed()) {
+            while (!closing && !log.hasFailed()) {
                 scheduling.adapt();
-                boolean stopping = closing; // read first, so that the step sees every record appended before close
-                more = switch (log.writeOnce()) {
-                    case WROTE -> true;
-                    case IDLE -> !stopping && awaitSignal();
-                    case STARVED -> awaitSegment(stopping);
-                };
-            }
-            if (!log.hasFailed()) {
-                log.writeEnd();
+                if (log.writeOnce() != LogWriter.Step.WROTE) {
+                    log.writerWakeup.await();
+                }
             }
         } catch (Throwable e) {
             log.fail(e);
         }
+        log.writerWakeup.signal(); // the next thread exits too
     }
 
-    private boolean awaitSignal() {
-        log.writerWakeup.await();
-        return true;
-    }
-
-    private boolean awaitSegment(boolean stopping) throws InterruptedException {
-        if (!stopping) {
-            return awaitSignal();
+    /** Once the other threads have exited, nothing is in flight, and this one writes the rest. */
+    private void writeAndClose() {
+        write();
+        furtherWriters.forEach(LogThreads::join);
+        try {
+            while (!log.hasFailed()) {
+                LogWriter.Step step = log.writeOnce();
+                if (step == LogWriter.Step.IDLE) {
+                    log.writeEnd();
+                    return;
+                }
+                if (step == LogWriter.Step.STARVED && !log.writerWakeup.await(LogSettings.CLOSE_TIMEOUT_MILLIS)) {
+                    throw new IOException(
+                            "The log was closed before its last records were written, because the disk is full");
+                }
+            }
+        } catch (Throwable e) {
+            log.fail(e);
         }
-        boolean signalled = log.writerWakeup.await(LogSettings.CLOSE_TIMEOUT_MILLIS);
-        if (!signalled) {
-            log.fail(new IOException(
-                    "The log was closed before its last records were written, because the disk is full"));
-        }
-        return signalled;
     }
 
     private void maintain() {

@@ -21,12 +21,23 @@ final class OpenSegment {
         return nextOffset + blockBytes <= sizeBytes;
     }
 
-    /** Appends a block and syncs it. */
-    void write(ByteBuffer block) throws IOException {
-        int length = block.remaining();
-        file.write(block, nextOffset);
-        file.sync();
-        nextOffset += length;
+    /** Returns the offset of the next block. */
+    long reserve(int blockBytes) {
+        nextOffset += blockBytes;
+        return nextOffset - blockBytes;
+    }
+
+    /** Writes a block and syncs it. Thread-safe if the segment {@link #allowsOverlap}. */
+    void write(ByteBuffer block, long offset) throws IOException {
+        file.write(block, offset);
+        if (!file.syncsEachWrite()) {
+            file.sync();
+        }
+    }
+
+    /** Concurrent calls of {@code fdatasync} would not do: Linux reports an error to only one of them. */
+    boolean allowsOverlap() {
+        return file.syncsEachWrite();
     }
 
     void close() throws IOException {

@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers records into blocks for group commit: the appender fills one buffer while the writer writes another.
+ * Buffers records into blocks for group commit: the appender fills one buffer while the writers write others.
  *
  * <p>Thread-safe. The lock is held for at most one record copy.
  */
 final class PendingRecords {
-    private static final int SPARE_BUFFERS = 2;
+    private static final int SPARE_BUFFERS = SyncDepth.MAX_DEPTH;
 
     private final LogSettings settings;
     private final Runnable wakeWriter;
@@ -23,6 +23,8 @@ final class PendingRecords {
     private BlockBuffer filling;
     private long nextSequence;
     private boolean writerIdle;
+    private boolean isFillingAwaited;
+    private int blocksInFlight;
     private @Nullable String rejection;
 
     PendingRecords(LogSettings settings, long nextSequence, Runnable wakeWriter) {
@@ -50,10 +52,11 @@ final class PendingRecords {
         return nextSequence++;
     }
 
-    /** Wakes the writer if it is idle and records are pending. */
-    void wakeWriterIfIdle() {
+    /** Wakes a writer if one has room for a block and one is due. */
+    void wakeWriterIfIdle(boolean isAwaited) {
         synchronized (this) {
-            if (!writerIdle || (filling.isEmpty() && full.isEmpty())) {
+            isFillingAwaited |= isAwaited && !filling.isEmpty();
+            if (!writerIdle || (full.isEmpty() && !isFillingDue())) {
                 return;
             }
             writerIdle = false;
@@ -61,19 +64,30 @@ final class PendingRecords {
         wakeWriter.run();
     }
 
-    /** Returns the next block to write, or returns null and marks the writer as idle. */
-    synchronized @Nullable BlockBuffer poll() {
+    /**
+     * Returns the next block to write, or null.
+     *
+     * @param hasRoomForMore whether another writer can take the block after it
+     */
+    synchronized @Nullable BlockBuffer poll(boolean hasRoomForMore) {
         BlockBuffer next = full.poll();
-        if (next == null && !filling.isEmpty()) {
+        if (next == null && isFillingDue()) {
             next = filling;
+            isFillingAwaited = false;
             filling = emptyBuffer(settings.blockBytes());
         }
-        writerIdle = next == null;
+        writerIdle = next == null || hasRoomForMore;
+        blocksInFlight += next == null ? 0 : 1;
         return next;
+    }
+
+    private boolean isFillingDue() {
+        return !filling.isEmpty() && (isFillingAwaited || blocksInFlight == 0);
     }
 
     /** Returns a buffer to the pool once its block is durable. */
     synchronized void written(BlockBuffer buffer) {
+        blocksInFlight--;
         pendingBytes.addAndGet(-buffer.payloadBytes());
         recycle(buffer);
     }

@@ -32,8 +32,11 @@ sealed interface ScanResult {
     }
 
     static Unusable unsupportedVersion(String segment, int version) {
-        String reason = segment + " has log format version " + version + ", but this release reads version "
-                + BlockFormatV1.VERSION + ". Start the release that wrote it. Nothing was changed.";
-        return new Unusable(new RecoveredLog.UnsupportedVersion(segment, version, reason));
+        return new Unusable(new RecoveredLog.UnsupportedVersion(segment, version, versionMessage(segment, version)));
+    }
+
+    static String versionMessage(String file, int version) {
+        return file + " has log format version " + version + ", but this release reads version " + BlockFormatV1.VERSION
+                + ". Start the release that wrote it. Nothing was changed.";
     }
 }

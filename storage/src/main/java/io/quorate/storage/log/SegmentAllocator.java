@@ -40,7 +40,8 @@ final class SegmentAllocator {
     }
 
     /** Removes and returns the preallocated segment, or returns null if none is ready. */
-    @Nullable OpenSegment take() {
+    @Nullable
+    OpenSegment take() {
         return ready.getAndSet(null);
     }
 
@@ -101,11 +102,25 @@ final class SegmentAllocator {
         return null;
     }
 
-    private OpenSegment fill() throws IOException {
-        requireFreeSpace();
+    /** Creates and maps the file of {@link UnsyncedRecords}. It leaves the space for a segment, which is needed more. */
+    ByteBuffer createUnsynced() throws IOException {
+        requireFreeSpace((long) settings.unsyncedBytes() + settings.segmentBytes());
         String name = SegmentNames.FILLING.of(nextFilling++);
         try {
-            fill(name);
+            fill(name, settings.unsyncedBytes());
+            files.rename(name, UnsyncedRecords.NAME);
+            return files.map(UnsyncedRecords.NAME);
+        } catch (IOException e) {
+            discard(name, e);
+            throw e;
+        }
+    }
+
+    private OpenSegment fill() throws IOException {
+        requireFreeSpace(settings.segmentBytes());
+        String name = SegmentNames.FILLING.of(nextFilling++);
+        try {
+            fill(name, settings.segmentBytes());
             return activate(name, files.open(name));
         } catch (IOException e) {
             discard(name, e);
@@ -113,20 +128,20 @@ final class SegmentAllocator {
         }
     }
 
-    /** Fails early rather than exhaust a nearly full disk with a segment that cannot be completed. */
-    private void requireFreeSpace() throws IOException {
+    /** Fails early rather than exhaust a nearly full disk with a file that cannot be completed. */
+    private void requireFreeSpace(long bytes) throws IOException {
         long free = files.freeBytes();
-        if (free >= 0 && free < settings.segmentBytes()) {
-            throw new IOException("Not enough disk space for a log segment: " + free + " bytes free, "
-                    + settings.segmentBytes() + " needed");
+        if (free >= 0 && free < bytes) {
+            throw new IOException(
+                    "Not enough disk space for a log segment: " + free + " bytes free, " + bytes + " needed");
         }
     }
 
-    private void fill(String name) throws IOException {
-        ByteBuffer zeros = SegmentFile.buffer(Math.min(FILL_CHUNK_BYTES, settings.segmentBytes()));
+    private void fill(String name, int sizeBytes) throws IOException {
+        ByteBuffer zeros = SegmentFile.buffer(Math.min(FILL_CHUNK_BYTES, sizeBytes));
         try (SegmentFile file = files.create(name)) {
-            for (long offset = 0; offset < settings.segmentBytes(); offset += zeros.limit()) {
-                zeros.clear().limit((int) Math.min(zeros.capacity(), settings.segmentBytes() - offset));
+            for (long offset = 0; offset < sizeBytes; offset += zeros.limit()) {
+                zeros.clear().limit((int) Math.min(zeros.capacity(), sizeBytes - offset));
                 file.write(zeros, offset);
             }
             file.sync();

@@ -133,9 +133,9 @@ final class SegmentChain {
     }
 
     /**
-     * Examines the bytes after the last valid block, to distinguish a torn write from corruption. A block is written only
-     * after the previous one is durable, so a later header that records the missing block as durable proves corruption.
-     * Without such a header the missing block is treated as a torn write that was never acknowledged. A header counts even
+     * Examines the bytes after the last valid block, to distinguish a torn write from corruption. A later header that
+     * records the missing block as durable proves corruption. Without such a header, the missing block and all later ones
+     * were in flight together, and none was acknowledged. A header counts even
      * if its payload is lost.
      */
     private void examineTail(SegmentReader segment, long fromOffset) throws IOException {

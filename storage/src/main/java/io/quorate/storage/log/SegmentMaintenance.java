@@ -2,8 +2,9 @@ package io.quorate.storage.log;
 
 import java.io.IOException;
 
-/** Recycles released segments and preallocates the next one, off the writer thread. */
-record SegmentMaintenance(SegmentCatalog catalog, SegmentAllocator allocator, Runnable segmentReady) {
+/** Recycles released segments and preallocates files, off the writer thread. */
+record SegmentMaintenance(
+        SegmentCatalog catalog, SegmentAllocator allocator, UnsyncedRecords unsynced, Runnable segmentReady) {
     enum Result {
         /** There may be more work. */
         PROGRESSED,
@@ -15,7 +16,7 @@ record SegmentMaintenance(SegmentCatalog catalog, SegmentAllocator allocator, Ru
     /** Performs one task. Recycling comes first because it may free the space for the next segment. */
     Result step() {
         SegmentInfo old = catalog.releasable();
-        if (old == null && !allocator.isEmpty() && !allocator.hasExcessSpare()) {
+        if (old == null && !allocator.isEmpty() && !allocator.hasExcessSpare() && !unsynced.lacksFile()) {
             return Result.IDLE;
         }
         try {
@@ -25,8 +26,10 @@ record SegmentMaintenance(SegmentCatalog catalog, SegmentAllocator allocator, Ru
             } else if (allocator.isEmpty()) {
                 allocator.prepare();
                 segmentReady.run();
-            } else {
+            } else if (allocator.hasExcessSpare()) {
                 allocator.deleteSpare();
+            } else if (unsynced.lacksFile()) {
+                unsynced.attach(allocator.createUnsynced());
             }
             return Result.PROGRESSED;
         } catch (IOException e) {

@@ -11,21 +11,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * A worker's write-ahead log, shared by all its partitions so that one sync serves them all. Records are opaque.
  *
- * <p>Three threads use it:
+ * <p>These threads use it:
  * <ul>
  * <li>The event loop calls {@link #append}, which copies the record into {@link PendingRecords}, and {@link #write} at
  *     the end of each iteration. It never waits for the disk.
- * <li>The writer ({@link LogWriter}) writes and syncs one block at a time, then notifies the {@link LogListener}.
- *     Records that arrive meanwhile form the next block, so group commit needs no timer.
+ * <li>A writer ({@link LogWriter}) writes and syncs a block, then notifies the {@link LogListener}. On a slow disk,
+ *     several do so at once. Records that find no writer form the next block, so group commit needs no timer.
  * <li>The maintenance thread ({@link SegmentMaintenance}) recycles released segments and preallocates the next one, so
  *     that a block write never has to extend a file.
  * </ul>
  *
- * <p>Invariants: sequence numbers have no gaps, even across restarts. A block is written only after the previous one is
- * durable, so a crash can tear only the last block and any other invalid block is corruption ({@link SegmentChain}). A
+ * <p>Invariants: sequence numbers have no gaps, even across restarts. Each block names the last one that was durable
+ * when its write began, which distinguishes the blocks that a crash has torn from corruption ({@link SegmentChain}). A
  * failed block write or sync is never retried; it fails the log permanently.
  *
- * <p>{@link LogOpener} recovers a log. Only {@link #append} is confined to one thread.
+ * <p>{@link LogOpener} recovers a log. Only {@link #append}, {@link #retainUnsynced} and {@link #writtenSequence} are
+ * confined to one thread.
  */
 public final class SharedLog implements AutoCloseable {
     /** The maximum record size; {@link LogSettings} may lower it. */
@@ -33,6 +34,7 @@ public final class SharedLog implements AutoCloseable {
 
     private static final int MAX_SPARES = 1_024;
 
+    final LogWriter writer;
     final Wakeup writerWakeup = new Wakeup();
     final Wakeup maintenanceWakeup = new Wakeup();
 
@@ -41,7 +43,7 @@ public final class SharedLog implements AutoCloseable {
     private final LogListener listener;
     private final SegmentCatalog catalog;
     private final PendingRecords pending;
-    private final LogWriter writer;
+    private final UnsyncedRecords unsynced;
     private final SegmentMaintenance maintenance;
     private final SegmentAllocator allocator;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
@@ -54,8 +56,9 @@ public final class SharedLog implements AutoCloseable {
         allocator = start.allocator();
         catalog = new SegmentCatalog(start.older(), start.info());
         pending = new PendingRecords(settings, start.info().lastSequence() + 1, writerWakeup::signal);
-        writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal);
-        maintenance = new SegmentMaintenance(catalog, allocator, writerWakeup::signal);
+        writer = new LogWriter(start, pending, catalog, maintenanceWakeup::signal, listener);
+        unsynced = new UnsyncedRecords(start.logId(), start.info().lastSequence());
+        maintenance = new SegmentMaintenance(catalog, allocator, unsynced, writerWakeup::signal);
     }
 
     void start() {
@@ -77,11 +80,7 @@ public final class SharedLog implements AutoCloseable {
 
     /** One writer step: writes the next block, if any, and notifies the listener. */
     LogWriter.Step writeOnce() throws IOException {
-        LogWriter.Step step = writer.step();
-        if (step == LogWriter.Step.WROTE) {
-            listener.durable(writer.durableSequence());
-        }
-        return step;
+        return writer.step();
     }
 
     SegmentMaintenance.Result maintainOnce() {
@@ -105,12 +104,36 @@ public final class SharedLog implements AutoCloseable {
             fail(new IOException("The disk is not keeping up: " + pending.pendingBytes()
                     + " bytes of log records are pending, above the limit of " + settings.pendingLimitBytes()));
         }
-        return pending.append(record);
+        long sequence = pending.append(record);
+        unsynced.add(sequence, record, durableSequence());
+        return sequence;
     }
 
-    /** Wakes the writer. Calling this once after several appends lets them share a block. */
-    public void write() {
-        pending.wakeWriterIfIdle();
+    /**
+     * Sets whether {@link #append} also hands each record to the operating system. The file for that is created in the
+     * background, once there is space, and stays until the log is opened again.
+     */
+    public void retainUnsynced(boolean retains) {
+        if (unsynced.want(retains)) {
+            maintenanceWakeup.signal();
+        }
+    }
+
+    /**
+     * The sequence number up to which all records survive the death of the process, though not a power failure. It never
+     * decreases. It advances with {@link #append}, or with {@link #durableSequence} past a record that was not retained.
+     */
+    public long writtenSequence() {
+        return unsynced.writtenSequence(durableSequence());
+    }
+
+    /**
+     * Wakes a writer. Calling this once after several appends lets them share a block.
+     *
+     * @param isAwaited whether the pending records are worth a sync beside those in flight. Otherwise theirs follows those.
+     */
+    public void write(boolean isAwaited) {
+        pending.wakeWriterIfIdle(isAwaited);
     }
 
     /**
@@ -152,10 +175,9 @@ public final class SharedLog implements AutoCloseable {
         }
     }
 
-    /** Returns the age of the sync in progress, or 0. */
+    /** Returns the age of the oldest sync in progress, or 0. */
     public long runningSyncNanos() {
-        long startNanos = writer.syncStartNanos;
-        return startNanos == 0 ? 0 : System.nanoTime() - startNanos;
+        return writer.runningSyncNanos();
     }
 
     public LogStats stats() {

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ChangeSorterTest {
     @ParameterizedTest
-    @ValueSource(longs = {1, 2_000, Long.MAX_VALUE})
-    void theLastChangeOfEachKeyIsSortedUnderAnyMemoryLimit(long memoryBytes, @TempDir Path directory) {
+    @ValueSource(ints = {1, 2_000, 1 << 20})
+    void theLastChangeOfEachKeyIsSortedUnderAnyMemoryLimit(int memoryBytes, @TempDir Path directory) {
         Random random = new Random(1);
         List<ChangeSorter.Item> items = new ArrayList<>();
         SortedMap<String, ChangeSorter.Item> last = new TreeMap<>();

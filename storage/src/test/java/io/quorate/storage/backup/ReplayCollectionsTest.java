@@ -255,8 +255,8 @@ class ReplayCollectionsTest {
     @ValueSource(ints = {1, 2, 3})
     void garbageIsRestoredAsExpiredWithTheRestOfItsPages(int fullIndex) {
         for (Partition partition : partitions) {
-            partition.push("a", 10_000, Record.NEVER);
-            partition.change("a", Record.NEVER, list -> list.primary().removeRange(0, 9_000));
+            partition.push("a", 40_000, Record.NEVER);
+            partition.change("a", Record.NEVER, list -> list.primary().removeRange(0, 36_000));
             Bytes key = partition.pages.keySet().stream()
                     .filter(PageKeys::isGarbage)
                     .findFirst()

@@ -6,6 +6,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Partitioner;
 import io.quorate.core.backup.CatalogPage;
 import io.quorate.core.backup.RestorePoint;
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
@@ -64,6 +65,14 @@ class RestoredSettingsTest {
     void aClusterKeepsItsMappingButNotItsLimitsIfTheBackupNeverHadSettings() {
         assertThat(restored(runWith(RedisConfig.NONE, true), PROFILE.with(MISTAKE)))
                 .isEqualTo(PROFILE);
+    }
+
+    @Test
+    void theDurabilitiesAreAlwaysThoseOfTheRestorePoint() {
+        RedisConfig relaxed = PROFILE.withDefaultDurability(Durability.RELAXED);
+
+        assertThat(restored(runWith(RedisConfig.NONE, true), relaxed)).isEqualTo(PROFILE);
+        assertThat(restored(runWith(relaxed, true), PROFILE)).isEqualTo(relaxed);
     }
 
     @Test

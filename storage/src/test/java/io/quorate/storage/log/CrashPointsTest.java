@@ -27,10 +27,14 @@ class CrashPointsTest {
                 if (random.nextInt(4) == 0) {
                     model.files().restartProcess();
                 } else {
-                    model.files().powerOn(tears(random).get(kind), random);
+                    model.powerOn(tears(random).get(kind), random);
                 }
                 interrupted(model, random.nextInt(12), model::open);
-                model.files().powerOn(tears(random).get(random.nextInt(4)), random);
+                if (random.nextInt(4) == 0) {
+                    model.files().restartProcess();
+                } else {
+                    model.powerOn(tears(random).get(random.nextInt(4)), random);
+                }
                 model.open();
                 work(model);
             }
@@ -53,7 +57,7 @@ class CrashPointsTest {
         return false;
     }
 
-    /** Fills, releases and recycles segments, restarts, and closes the log cleanly. */
+    /** Fills, releases and recycles segments, overlaps blocks, restarts, closes the log cleanly, and recovers unsynced records. */
     private static void work(LogModel model) throws IOException {
         model.open();
         for (int i = 1; i <= 12; i++) {
@@ -63,9 +67,12 @@ class CrashPointsTest {
         model.release(model.acknowledged() - 3);
         model.harness().maintain();
         model.open();
+        model.harness().log().retainUnsynced(true);
         for (int i = 1; i <= 6; i++) {
             model.append(LogHarness.record(100 + i, 10));
+            model.begin();
             model.append(LogHarness.record(200 + i, 7_000));
+            model.begin();
             model.flush();
             model.harness().maintain();
         }
@@ -73,6 +80,12 @@ class CrashPointsTest {
         model.open();
         model.append(LogHarness.record(300, 10));
         model.flush();
+        model.harness().log().retainUnsynced(true);
+        model.harness().maintain();
+        for (int i = 1; i <= 4; i++) {
+            model.append(LogHarness.record(400 + i, 5_000));
+        }
+        model.open();
     }
 
     @FunctionalInterface

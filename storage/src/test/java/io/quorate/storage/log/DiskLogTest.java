@@ -3,10 +3,13 @@ package io.quorate.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.platform.files.FsyncRecorder;
 import io.quorate.storage.log.disk.DirectWrites;
+import io.quorate.storage.log.disk.DiskLogFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -64,7 +67,7 @@ class DiskLogTest {
         SharedLog log = open(settings, 0);
         for (long sequence = 1; sequence <= 12; sequence++) {
             log.append(LogHarness.record(sequence, SharedLog.MAX_RECORD_BYTES).asBuffer());
-            log.write();
+            log.write(true);
             await(log, sequence);
             log.release(sequence - 1);
         }
@@ -89,6 +92,18 @@ class DiskLogTest {
             open(LogHarness.realistic(other), 1).close();
             assertThat(read.values()).containsExactly(Bytes.utf8("a"));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBlockIsForcedUnlessItsWriteIsSynchronous(DirectWrites writes) throws Throwable {
+        DiskLogFiles files = DiskLogFiles.in(directory, writes);
+        LogHarness harness = new LogHarness(files);
+        harness.openClean();
+
+        List<Path> forced = FsyncRecorder.during(() -> harness.write(Bytes.utf8("a")));
+
+        assertThat(forced).hasSize(files.synchronousWrites() ? 0 : 1);
     }
 
     private SharedLog open(LogSettings settings, long expectedLast) throws IOException {

@@ -15,12 +15,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class GroupCommitTest {
     @Test
     void recordsAppendedDuringASyncShareTheNextBlock() throws Exception {
-        GatedFiles files = new GatedFiles();
+        GatedFiles files = new GatedFiles(false);
         CountDownLatch all = new CountDownLatch(1);
         LogListener listener = new LogListener() {
             @Override
@@ -43,11 +44,11 @@ class GroupCommitTest {
         files.waiting.drainPermits();
         files.guard.drainPermits();
         log.append(Bytes.utf8("first").asBuffer());
-        log.write();
+        log.write(true);
         assertThat(files.waiting.tryAcquire(10, TimeUnit.SECONDS)).isTrue();
         for (int i = 0; i < 1_000; i++) {
             log.append(LogHarness.record(i, 100).asBuffer());
-            log.write();
+            log.write(true);
         }
         assertThat(log.durableSequence()).isZero();
         files.guard.release(Integer.MAX_VALUE / 2);
@@ -62,20 +63,45 @@ class GroupCommitTest {
     }
 
     @Test
+    void onASlowDiskASecondSyncStartsDuringTheFirstAndClosingWaitsForBoth() throws Exception {
+        GatedFiles files = new GatedFiles(true);
+        LogHarness harness = new LogHarness(files);
+        SharedLog log = harness.openClean().log();
+        harness.write(Bytes.utf8("measures the disk"));
+        log.start();
+        files.waiting.drainPermits();
+        files.guard.drainPermits();
+
+        for (int i = 0; i < 2; i++) {
+            log.append(Bytes.utf8("in flight").asBuffer());
+            log.write(true);
+            assertThat(files.waiting.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+        }
+        log.append(Bytes.utf8("pending").asBuffer());
+        assertThat(log.durableSequence()).isEqualTo(1);
+        files.guard.release(Integer.MAX_VALUE / 2);
+        log.close();
+
+        assertThat(harness.durable()).isEqualTo(4);
+        assertThat(harness.failures()).isEmpty();
+        assertThat(harness.openClean().lastSequence()).isEqualTo(4);
+    }
+
+    @Test
     void anIdleWriterIsWokenOnceForAllAppendedRecords() {
         AtomicInteger wakeups = new AtomicInteger();
         PendingRecords pending = new PendingRecords(LogHarness.SMALL, 1, wakeups::incrementAndGet);
-        assertThat(pending.poll()).isNull();
+        assertThat(pending.poll(false)).isNull();
         for (int i = 1; i <= 20; i++) {
             pending.append(LogHarness.record(i, 10).asBuffer());
         }
         assertThat(wakeups).hasValue(0);
 
-        pending.wakeWriterIfIdle();
-        pending.wakeWriterIfIdle();
+        pending.wakeWriterIfIdle(true);
+        pending.wakeWriterIfIdle(true);
 
         assertThat(wakeups).hasValue(1);
-        assertThat(pending.poll())
+        assertThat(pending.poll(false))
                 .isNotNull()
                 .extracting(BlockBuffer::recordCount)
                 .isEqualTo(20);
@@ -83,7 +109,7 @@ class GroupCommitTest {
 
     @Test
     void closingWritesPendingRecords() throws Exception {
-        GatedFiles files = new GatedFiles();
+        GatedFiles files = new GatedFiles(false);
         LogHarness harness = new LogHarness(files);
         RecoveredLog recovered = new LogOpener(files, LogHarness.SMALL, harness, () -> LogHarness.IDENTITY)
                 .open((sequence, record) -> {}, SharedLog::start);
@@ -101,11 +127,16 @@ class GroupCommitTest {
         harness.read().forEach((sequence, record) -> assertThat(record).isEqualTo(LogHarness.record(sequence, 1_000)));
     }
 
-    /** Files whose syncs block until the test releases them. */
+    /** Files whose syncs block until the test releases them. If each write is a sync, it takes 2 ms or more. */
     private static final class GatedFiles implements LogFiles {
         final Semaphore guard = new Semaphore(1 << 20);
         final Semaphore waiting = new Semaphore(0);
         private final MemoryLogFiles files = new MemoryLogFiles();
+        private final boolean syncsEachWrite;
+
+        GatedFiles(boolean syncsEachWrite) {
+            this.syncsEachWrite = syncsEachWrite;
+        }
 
         @Override
         public List<String> names() {
@@ -120,6 +151,11 @@ class GroupCommitTest {
         @Override
         public SegmentFile create(String name) {
             return files.create(name);
+        }
+
+        @Override
+        public ByteBuffer map(String name) throws IOException {
+            return files.map(name);
         }
 
         @Override
@@ -160,6 +196,15 @@ class GroupCommitTest {
             @Override
             public void write(ByteBuffer source, long position) throws IOException {
                 file.write(source, position);
+                if (syncsEachWrite) {
+                    LockSupport.parkNanos(2_000_000);
+                    sync();
+                }
+            }
+
+            @Override
+            public boolean syncsEachWrite() {
+                return syncsEachWrite;
             }
 
             @Override

@@ -23,7 +23,7 @@ class LogFailureTest {
         files.failSyncs(true);
 
         log.append(Bytes.utf8("a").asBuffer());
-        log.write();
+        log.write(true);
 
         assertThat(listener.failed.await(10, TimeUnit.SECONDS)).isTrue();
         assertThatThrownBy(() -> log.append(Bytes.utf8("b").asBuffer()))
@@ -46,7 +46,7 @@ class LogFailureTest {
         SharedLog log = opened(new MemoryLogFiles(), listener);
 
         log.append(Bytes.utf8("a").asBuffer());
-        log.write();
+        log.write(true);
 
         assertThat(listener.failed.await(10, TimeUnit.SECONDS)).isTrue();
         log.close();

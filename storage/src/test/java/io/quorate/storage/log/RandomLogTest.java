@@ -46,12 +46,22 @@ class RandomLogTest {
     }
 
     private static void act(LogModel model, SplittableRandom random) throws IOException {
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(15)) {
             case 0, 1, 2 -> model.append(LogHarness.record(random.nextInt(), recordBytes(random)));
             case 3 -> model.harness().log().writeOnce();
             case 4 -> model.flush();
             case 5 -> model.harness().maintain();
             case 6 -> model.release(1 + random.nextLong(model.acknowledged() + 1));
+            case 7 -> {
+                model.harness().log().retainUnsynced(random.nextInt(5) > 0);
+                model.harness().maintain();
+            }
+            case 8 -> model.files().writeBack(tear(random));
+            case 9, 10, 11 -> {
+                model.append(LogHarness.record(random.nextInt(), recordBytes(random)));
+                model.begin();
+            }
+            case 12, 13 -> model.finishAny(random);
             default -> rarely(model, random);
         }
     }
@@ -84,10 +94,10 @@ class RandomLogTest {
     private static void recover(LogModel model, SplittableRandom random) throws IOException {
         model.files().limitTo(Long.MAX_VALUE);
         for (int attempt = 0; ; attempt++) {
-            if (random.nextInt(4) == 0) {
+            if (random.nextBoolean()) {
                 model.files().restartProcess();
             } else {
-                model.files().powerOn(tear(random), random);
+                model.powerOn(tear(random), random);
             }
             if (attempt < 3 && random.nextInt(3) == 0) {
                 model.files().losePowerAfter(random.nextInt(10));

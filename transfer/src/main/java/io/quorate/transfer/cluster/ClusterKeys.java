@@ -179,6 +179,12 @@ public final class ClusterKeys implements ClusterReads {
 
     @Override
     public Optional<WholeKey> collection(Bytes key, Optional<String> snapshot) throws RequestFailedException {
+        return collection(key, snapshot, Long.MAX_VALUE);
+    }
+
+    /** @param maxBytes if the elements exceed it, no further page is read, and the result is empty */
+    public Optional<WholeKey> collection(Bytes key, Optional<String> snapshot, long maxBytes)
+            throws RequestFailedException {
         QuorateClient stored = stored();
         ElementSpool elements = new ElementSpool();
         ElementsResult first = stored.elementsWithTtls(key, snapshot, Elements.MAX_LIMIT);
@@ -186,6 +192,10 @@ public final class ClusterKeys implements ClusterReads {
         while (result instanceof ElementsResult.Page page
                 && page.revision().equals(((ElementsResult.Page) first).revision())) {
             page.elements().forEach(elements::add);
+            if (elements.bytes() > maxBytes) {
+                elements.close();
+                return Optional.empty();
+            }
             if (page.cursor().isEmpty()) {
                 long expiresMillis = page.expiresMillis().orElse(Record.NEVER);
                 Record record = Record.of(page.summary().toValue(), page.revision(), 0, expiresMillis);
@@ -196,7 +206,7 @@ public final class ClusterKeys implements ClusterReads {
         elements.close();
         return switch (result) {
             case ElementsResult.Missing _ -> Optional.empty();
-            case ElementsResult.Page _ when snapshot.isEmpty() -> collection(key, Optional.of(NEW_SNAPSHOT));
+            case ElementsResult.Page _ when snapshot.isEmpty() -> collection(key, Optional.of(NEW_SNAPSHOT), maxBytes);
             case ElementsResult.Page _ -> throw RequestFailedException.of(ProblemBody.MALFORMED);
             case ElementsResult.NotServed(Refusal why)
             when snapshot.map(NEW_SNAPSHOT::equals).orElse(why.is(Problem.BAD_REQUEST)) -> Optional.empty();

@@ -9,11 +9,14 @@ import io.quorate.api.Record;
 import io.quorate.core.key.Database;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
+import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.index.StoredIndexes;
 import io.quorate.transfer.key.DatabaseMapping;
+import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
+import io.quorate.transfer.key.KeyDump;
 import io.quorate.transfer.key.KeySource;
 import io.quorate.transfer.key.KeyTarget;
 import io.quorate.transfer.key.RedisCollections;
@@ -26,16 +29,25 @@ import io.quorate.transfer.redis.ServerKind;
 import io.quorate.transfer.redis.UnavailableException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads the keys of a running Redis or Valkey server, without modifying it. Not thread-safe. */
 final class RedisScan implements KeySource {
     private static final String ONE_SHARD =
             "Warning: this is one node of a Redis Cluster, and only its own keys were read. Import from each primary.";
+
+    /** DUMP blocks the server, and its reply is in memory as a whole. */
+    private static final long MAX_DUMPED_BYTES = 32 << 10;
+
+    /** Fewer collections in a page are read one by one. */
+    private static final int MIN_DUMPED_KEYS = 16;
 
     private final RespClient redis;
 
@@ -46,10 +58,12 @@ final class RedisScan implements KeySource {
     private final DatabaseMapping mapping;
     private final Warnings warnings;
     private final SortedSet<Integer> unread;
+    private boolean mayDump;
 
     RedisScan(RedisSockets server, boolean asJson, DatabaseMapping mapping, Warnings warnings) throws IOException {
         this.warnings = warnings;
         this.mapping = mapping;
+        this.mayDump = !asJson;
         this.unread = new TreeSet<>(mapping.targets().keySet());
         List<RespClient> toClose = new ArrayList<>();
         try {
@@ -173,28 +187,53 @@ final class RedisScan implements KeySource {
             values.send("PTTL", key);
             values.send("GET", key);
         }
+        List<WholeKey> others = new ArrayList<>();
         for (Bytes key : keys) {
-            Optional<Item> item = read(database, key, fetchedMillis);
+            long ttlMillis = Resp.number(values.reply());
+            // If this clock is ahead of the server's, the latest expiry time of Redis would overflow.
+            long expiresMillis = ttlMillis == RedisCollections.NO_TTL
+                    ? Record.NEVER
+                    : fetchedMillis + Math.min(ttlMillis, Record.NEVER - 1 - fetchedMillis);
+            Reply value = values.replyOrError();
+            if (error(value).startsWith("WRONGTYPE")) {
+                others.add(WholeKey.of(key, Bytes.EMPTY, expiresMillis));
+            } else if (values.checked(value) instanceof Reply.Bulk(Bytes string)) {
+                target.write(new Item.Key(database, WholeKey.of(key, string, expiresMillis)));
+            }
+        }
+        Map<Bytes, WholeKey> dumped = mayDump && others.size() >= MIN_DUMPED_KEYS ? dump(others) : Map.of();
+        for (WholeKey named : others) {
+            WholeKey whole = dumped.get(named.key());
+            Optional<Item> item =
+                    whole == null ? collections.read(database, named) : Optional.of(new Item.Key(database, whole));
             if (item.isPresent()) {
                 target.write(item.get());
             }
         }
     }
 
-    private Optional<Item> read(int database, Bytes key, long fetchedMillis)
-            throws IOException, CommandFailedException {
-        long ttlMillis = Resp.number(values.reply());
-        // If this clock is ahead of the server's, the latest expiry time of Redis would overflow.
-        long expiresMillis = ttlMillis == RedisCollections.NO_TTL
-                ? Record.NEVER
-                : fetchedMillis + Math.min(ttlMillis, Record.NEVER - 1 - fetchedMillis);
-        Reply value = values.replyOrError();
-        if (error(value).startsWith("WRONGTYPE")) {
-            return collections.read(database, WholeKey.of(key, Bytes.EMPTY, expiresMillis));
+    /** Reads the small ones among some collections in two round trips, instead of several for each. */
+    private Map<Bytes, WholeKey> dump(List<WholeKey> keys) throws IOException {
+        List<Reply> sizes = values.pipeline(keys, each -> List.of("MEMORY", "USAGE", each.key()));
+        List<WholeKey> small = IntStream.range(0, keys.size())
+                .filter(at -> sizes.get(at) instanceof Reply.Int(long bytes) && bytes <= MAX_DUMPED_BYTES)
+                .mapToObj(keys::get)
+                .toList();
+        List<Reply> payloads = values.pipeline(small, each -> List.of("DUMP", each.key()));
+        mayDump = Stream.concat(sizes.stream(), payloads.stream()).noneMatch(Reply.ErrorReply.class::isInstance);
+        Map<Bytes, WholeKey> dumped = new HashMap<>();
+        for (int at = 0; at < small.size(); at++) {
+            WholeKey named = small.get(at);
+            try {
+                Bytes payload = payloads.get(at) instanceof Reply.Bulk(Bytes bytes) ? bytes : Bytes.EMPTY;
+                new KeyDump(payload, named.record().expiresMillis(), "")
+                        .decode(named.key(), new ElementSpool())
+                        .ifPresent(whole -> dumped.put(named.key(), whole));
+            } catch (RdbException unknownEncoding) {
+                // Commands read the key, or name the cause.
+            }
         }
-        return values.checked(value) instanceof Reply.Bulk(Bytes string)
-                ? Optional.of(new Item.Key(database, WholeKey.of(key, string, expiresMillis)))
-                : Optional.empty();
+        return dumped;
     }
 
     /** The caller's message begins with the address. */

@@ -73,12 +73,13 @@ public final class ElementSpool implements Iterable<Element>, AutoCloseable {
     }
 
     public void add(Element element) {
-        if (last.size() == CHUNK_ELEMENTS || (!last.isEmpty() && lastBytes + element.bytes() > CHUNK_BYTES)) {
+        long size = element.bytes();
+        if (last.size() == CHUNK_ELEMENTS || (!last.isEmpty() && lastBytes + size > CHUNK_BYTES)) {
             spill();
         }
         last.add(element);
-        lastBytes += element.bytes();
-        bytes += element.bytes();
+        lastBytes += size;
+        bytes += size;
         hasExpiringField |= element.kind() == Kind.EXPIRING_FIELD;
         if (element.kind() == Kind.STRING_HEADER) {
             length = Math.max(0, Arguments.number(element.part("length")).orElse(0L));

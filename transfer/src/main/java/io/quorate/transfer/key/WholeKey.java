@@ -153,7 +153,7 @@ public record WholeKey(Bytes key, Record record, Optional<ElementSpool> elements
 
     public long bytes() {
         return record.value().bytes().length()
-                + elements.map(ElementSpool::bytes).orElse(0L);
+                + (elements.isPresent() ? elements.get().bytes() : 0);
     }
 
     /** Estimates what the key adds to the size of its database. */

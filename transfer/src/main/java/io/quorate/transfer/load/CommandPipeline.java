@@ -42,7 +42,7 @@ final class CommandPipeline {
 
     private record Batch(List<Arguments> commands, long bytes, CompletableFuture<List<Reply>> replies) {}
 
-    /** The databases that {@link #add} has had. */
+    /** The databases that may have keys. */
     final BitSet written = new BitSet();
 
     private final Function<List<Arguments>, CompletableFuture<List<Reply>>> node;

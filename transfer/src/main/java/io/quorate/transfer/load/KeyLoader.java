@@ -19,30 +19,34 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Writes the whole keys of a {@link Replay}: those of a snapshot, and those of RESTORE, MOVE and COPY.
- *
- * @param expiry empty if no command follows, so that the real times can be written
- */
-record KeyLoader(CommandPipeline pipeline, Optional<PostponedExpiry> expiry, Path spoolDirectory) {
+/** Writes whole keys with commands: those of RESTORE, MOVE and COPY, and those that a {@link BulkLoad} lacks. */
+record KeyLoader(CommandPipeline pipeline, PostponedExpiry expiry, Path spoolDirectory) {
     /** Writes a key with the times that the files have, and closes it. */
-    void load(int database, WholeKey whole) throws IOException {
-        try (whole) {
-            long expiresMillis = whole.record().expiresMillis();
-            if (expiry.isEmpty()) {
-                if (expiresMillis > System.currentTimeMillis()) {
-                    write(database, whole, expiresMillis);
-                }
-            } else if (!whole.hasExpiringField()) {
-                write(database, whole, expiry.get().ofKey(expiresMillis));
-            } else {
-                try (ElementSpool postponed = new ElementSpool(spoolDirectory)) {
-                    write(
-                            database,
-                            whole.withFieldTimes(expiry.get()::ofField, postponed),
-                            expiry.get().ofKey(expiresMillis));
-                }
+    void load(int database, WholeKey given) throws IOException {
+        try (WholeKey whole = timed(given).orElse(null)) {
+            if (whole != null) {
+                write(database, whole, whole.record().expiresMillis());
             }
+        }
+    }
+
+    /** Replaces a key of the files by one with the times that are stored. Returns empty if it has expired for good. */
+    Optional<WholeKey> timed(WholeKey whole) {
+        long millis = whole.record().expiresMillis();
+        if (!expiry.postpones(whole.key())) {
+            if (millis == Record.NEVER || millis > System.currentTimeMillis()) {
+                return Optional.of(whole);
+            }
+            whole.close();
+            return Optional.empty();
+        }
+        WholeKey postponed =
+                new WholeKey(whole.key(), whole.record().withTimes(0, expiry.ofKey(millis)), whole.elements());
+        if (!whole.hasExpiringField()) {
+            return Optional.of(postponed);
+        }
+        try (whole) {
+            return Optional.of(postponed.withFieldTimes(expiry::ofField, new ElementSpool(spoolDirectory)));
         }
     }
 

@@ -4,6 +4,8 @@ import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.failure.StartupException;
+import io.quorate.platform.files.IoErrors;
+import io.quorate.transfer.redis.Resp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -117,17 +119,25 @@ public final class Load {
      * Loads the files completely, or throws.
      *
      * @param node runs commands as the loader of the node's closed gate
+     * @param bulk takes the keys of the snapshot; if it is empty, commands write them
      * @param acceptsLoss whether to do without the indexes that the node refuses
      */
     public void run(
-            Function<List<Arguments>, CompletableFuture<List<Reply>>> node, SizeCheck sizes, boolean acceptsLoss)
+            Function<List<Arguments>, CompletableFuture<List<Reply>>> node,
+            Optional<BulkLoad.Target> bulk,
+            SizeCheck sizes,
+            boolean acceptsLoss)
             throws StartupException {
         long startNanos = System.nanoTime();
         LOG.info("Loading {}", dataset);
         try {
             ReplayPlan plan = ReplayPlan.of(dataset, config.loadsTruncated(), LOG::warn);
-            Replay replay = new Replay(plan, new CommandPipeline(node), directory, startNanos);
-            replay.run(acceptsLoss);
+            CommandPipeline pipeline = new CommandPipeline(node);
+            Replay replay = new Replay(plan, pipeline, directory, startNanos);
+            replay.run(bulk, acceptsLoss);
+            // The reply to a write in a relaxed database precedes its sync.
+            pipeline.add(0, Resp.arguments("WAITAOF", 1, 0, 0));
+            pipeline.flush();
             sizes.run();
             if (!FoundFiles.find(config, true).paths().containsAll(found.paths())
                     || !found.dataset(_ -> {}).equals(dataset)
@@ -159,7 +169,9 @@ public final class Load {
                         + ": the file is missing. Restore it, and make sure that Redis has stopped.";
             default ->
                 "Cannot load Redis's files in " + config.directory() + ": " + FileFailure.reason(failure)
-                        + ". Remove the cause, and start again.";
+                        + (IoErrors.isDiskFull(String.valueOf(failure.getMessage()))
+                                ? ". To continue, free disk space."
+                                : ". Remove the cause, and start again.");
         };
         return new StartupException(
                 message + " The node has not served any client, and Redis's files are unchanged.", failure);

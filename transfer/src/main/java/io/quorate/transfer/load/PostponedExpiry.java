@@ -9,17 +9,22 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Record;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Reply;
+import io.quorate.redis.LeaderCommands;
+import io.quorate.redis.command.CommandSpec;
 import io.quorate.transfer.redis.Resp;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps keys and fields from expiring during a replay, as Redis does while it loads. Every expiry time is moved far into the
- * future, in a way that preserves their order for the options GT and LT, and is moved back at the end. Not thread-safe.
+ * future, in a way that preserves their order for the options GT and LT, and is moved back at the end. A key that no command
+ * uses keeps its times. Not thread-safe.
  */
 final class PostponedExpiry {
     /** Almost 16,000 years. {@code replay.lua} has this number and the next one too. */
@@ -35,10 +40,39 @@ final class PostponedExpiry {
 
     private static final int PAGE_FIELDS = 100;
     private static final Bytes FIRST_CURSOR = Bytes.utf8("0");
+    private static final Reply HASH = new Reply.Simple("hash");
     private static final Set<String> WITH_OPERAND = Set.of("IFEQ", "IFNE", "IFDEQ", "IFDNE");
 
+    /** The memory for the names of keys, and that of a name without its bytes. */
+    private static final long MAX_NAMES_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
+    private static final int NAME_BYTES = 96;
+
+    /** The keys that commands use, in any database; null if these may use any key, or use too many. */
+    private @Nullable Set<Bytes> names = new HashSet<>();
+
+    private long namesBytes;
     private boolean hasKeys;
     private boolean hasFields;
+
+    /** Takes each command of the files, before any key is written. */
+    void expect(String name, Arguments command) {
+        CommandSpec<?> spec = LeaderCommands.find(command).orElse(null);
+        if (name.startsWith("EVAL")
+                || name.startsWith("FCALL")
+                || name.equals("SORT")
+                || namesBytes > MAX_NAMES_BYTES) {
+            names = null;
+        } else if (names != null && spec != null && spec.acceptsArity(command.count())) {
+            for (Bytes key : spec.keys(command)) {
+                namesBytes += names.add(key.compact()) ? NAME_BYTES + key.length() : 0;
+            }
+        }
+    }
+
+    boolean postpones(Bytes key) {
+        return names == null || (!names.isEmpty() && names.contains(key));
+    }
 
     private static long postponed(long millis) {
         return millis >= FAR_MILLIS ? millis : Math.min(Math.max(millis, 0) + DELAY_MILLIS, FAR_MILLIS - 1);
@@ -117,14 +151,17 @@ final class PostponedExpiry {
     /** Gives the keys and fields of a database their real times, which deletes those that have expired. */
     void restore(CommandPipeline pipeline, int database) throws IOException {
         if (hasKeys) {
-            scan(pipeline, database, List.of("COUNT", PAGE_KEYS), keys -> restoreKeys(pipeline, database, keys));
+            forEachPage(pipeline, database, PAGE_KEYS, keys -> restoreKeys(pipeline, database, keys));
         }
         if (hasFields) {
-            scan(
-                    pipeline,
-                    database,
-                    List.of("COUNT", PAGE_HASHES, "TYPE", "hash"),
-                    keys -> restoreFields(pipeline, database, keys));
+            forEachPage(pipeline, database, PAGE_HASHES, keys -> {
+                Iterator<Reply> types = pipeline.call(database, keys, key -> arguments("TYPE", key))
+                        .iterator();
+                restoreFields(
+                        pipeline,
+                        database,
+                        keys.stream().filter(_ -> types.next().equals(HASH)).toList());
+            });
         }
     }
 
@@ -132,12 +169,20 @@ final class PostponedExpiry {
         void accept(List<Reply> keys) throws IOException;
     }
 
-    private static void scan(CommandPipeline pipeline, int database, List<?> options, PageHandler handler)
-            throws IOException {
+    /** Passes on the keys whose times may be postponed. */
+    private void forEachPage(CommandPipeline pipeline, int database, int size, PageHandler handler) throws IOException {
+        if (names != null) {
+            List<Reply> keys = names.stream().<Reply>map(Reply.Bulk::new).toList();
+            for (int from = 0; from < keys.size(); from += size) {
+                handler.accept(keys.subList(from, Math.min(keys.size(), from + size)));
+            }
+            return;
+        }
         Bytes cursor = FIRST_CURSOR;
         do {
-            List<Reply> page = list(pipeline.call(database, List.of(cursor), from -> arguments("SCAN", from, options))
-                    .getFirst());
+            List<Reply> page =
+                    list(pipeline.call(database, List.of(cursor), from -> arguments("SCAN", from, "COUNT", size))
+                            .getFirst());
             handler.accept(list(page.getLast()));
             cursor = bytes(page.getFirst());
         } while (!cursor.equals(FIRST_CURSOR));

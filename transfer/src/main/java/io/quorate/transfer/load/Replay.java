@@ -7,7 +7,6 @@ import io.quorate.core.key.Database;
 import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
-import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.redis.json.Dialect;
 import io.quorate.redis.json.JsonCommands;
@@ -17,7 +16,6 @@ import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.key.Item;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.migrate.translate.CommandEffect;
-import io.quorate.transfer.rdb.AppendOnlyFiles.LaterWrites;
 import io.quorate.transfer.rdb.RdbReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,10 +39,13 @@ final class Replay {
 
     private static final long PROGRESS_NANOS = 5_000_000_000L;
 
+    /** The clock is read once for so many strings. */
+    private static final int PROGRESS_KEYS = 64;
+
     private final ReplayPlan plan;
     private final CommandPipeline pipeline;
 
-    private final PostponedExpiry expiry = new PostponedExpiry();
+    private final PostponedExpiry expiry;
     private final LoggedScripts scripts = new LoggedScripts();
 
     /** Where each database of the files is loaded, as of the current command. */
@@ -71,8 +72,8 @@ final class Replay {
         this.plan = plan;
         this.pipeline = pipeline;
         this.loggedNanos = startNanos;
-        this.loader =
-                new KeyLoader(pipeline, plan.hasCommands() ? Optional.of(expiry) : Optional.empty(), spoolDirectory);
+        this.expiry = plan.expiry();
+        this.loader = new KeyLoader(pipeline, expiry, spoolDirectory);
         this.lost = new LostIndexes(pipeline);
         this.databases = new ArrayList<>(plan.databases());
         this.file = plan.parts().getFirst().file();
@@ -81,12 +82,14 @@ final class Replay {
         this.jsonDialect = isSingleFile ? Dialect.EARLY_REDISJSON : Dialect.UNKNOWN;
     }
 
-    void run(boolean acceptsLoss) throws IOException {
+    void run(Optional<BulkLoad.Target> bulk, boolean acceptsLoss) throws IOException {
         try {
             for (ReplayPlan.Part part : plan.parts()) {
                 file = part.file();
                 if (part.start() > 0) {
-                    loadSnapshot();
+                    loadSnapshot(
+                            part,
+                            bulk.filter(_ -> earlierBytes == 0).map(target -> new BulkLoad(target, loader, file)));
                 }
                 replayCommands(part);
                 pipeline.flush();
@@ -123,16 +126,71 @@ final class Replay {
         return String.format(Locale.ROOT, "%,d keys and %,d commands", keys, commands);
     }
 
-    private void loadSnapshot() throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            RdbReader reader = new RdbReader(in, LaterWrites.IGNORED, loader.spoolDirectory());
-            reader.copyTo(item -> {
-                load(item);
-                logProgress(reader.position());
+    /** Functions and indexes come last, because a bulk load replaces everything. */
+    private void loadSnapshot(ReplayPlan.Part part, Optional<BulkLoad> bulk) throws IOException {
+        long earlierKeys = keys;
+        List<Item> definitions = new ArrayList<>();
+        if (bulk.isEmpty() || !read(part, definitions, bulk.get()::run)) {
+            keys = earlierKeys;
+            definitions.clear();
+            read(part, definitions, source -> {
+                for (Optional<Item.Key> next = source.next(); next.isPresent(); next = source.next()) {
+                    Item.Key key = next.get();
+                    if (bulk.isEmpty() || bulk.get().lacks(key)) {
+                        loader.load(key.database(), key.whole());
+                    } else {
+                        key.discard();
+                    }
+                }
+                return true;
             });
+        }
+        for (Item item : definitions) {
+            define(item);
+        }
+    }
+
+    private interface Pass {
+        /** Returns whether all keys have been loaded. */
+        boolean run(BulkLoad.Source source) throws IOException;
+    }
+
+    private boolean read(ReplayPlan.Part part, List<Item> definitions, Pass pass) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            RdbReader reader = ReplayPlan.open(file, in, loader.spoolDirectory());
+            boolean isComplete = pass.run(() -> nextKey(reader, definitions));
+            if (file.toString().endsWith(".base.rdb") && reader.position() < part.start()) {
+                throw new LoadException(file, "more data follows its snapshot", LoadException.REWRITE);
+            }
             jsonDialect = reader.jsonDialect();
-        } catch (CommandFailedException impossible) {
-            throw new IllegalStateException(impossible);
+            return isComplete;
+        }
+    }
+
+    private Optional<Item.Key> nextKey(RdbReader reader, List<Item> definitions) throws IOException {
+        while (true) {
+            switch (next(reader).orElse(null)) {
+                case null -> {
+                    return Optional.empty();
+                }
+                case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) ->
+                    throw KeyLoader.unsupported(file, "'" + Key.printable(key) + "' of database " + database, reason);
+                case Item.Key(int database, WholeKey whole) -> {
+                    if (++keys % PROGRESS_KEYS == 0 || whole.elements().isPresent()) {
+                        logProgress(reader.position());
+                    }
+                    int target = database < Database.COUNT ? databases.get(database) : loadedAs(database);
+                    pipeline.written.set(target);
+                    return Optional.of(new Item.Key(target, whole));
+                }
+                case Item definition -> definitions.add(definition);
+            }
+        }
+    }
+
+    private Optional<Item> next(RdbReader reader) throws IOException {
+        try {
+            return reader.next();
         } catch (IOException failure) {
             throw failure.getCause() instanceof RdbException || failure.getCause() == null
                     ? ReplayPlan.corruptSnapshot(file, failure)
@@ -140,25 +198,16 @@ final class Replay {
         }
     }
 
-    private void load(Item item) throws IOException {
-        switch (item) {
-            case Item.Libraries(List<Bytes> sources) -> {
-                for (Bytes source : sources) {
-                    pipeline.add(0, arguments("FUNCTION", "LOAD", source));
-                }
+    private void define(Item item) throws IOException {
+        if (item instanceof Item.Libraries(List<Bytes> sources)) {
+            for (Bytes source : sources) {
+                pipeline.add(0, arguments("FUNCTION", "LOAD", source));
             }
-            case Item.Indexes(int database, IndexCatalog catalog, List<String> warnings) -> {
-                int target = loadedAs(database);
-                warnings.forEach(warning -> lost.add(target, warning));
-                for (Arguments command : catalog.commands()) {
-                    lost.define(target, command);
-                }
-            }
-            case Item.Rejected(int database, Bytes key, String reason, Item.Cause _) ->
-                throw KeyLoader.unsupported(file, "'" + Key.printable(key) + "' of database " + database, reason);
-            case Item.Key(int database, WholeKey whole) -> {
-                loader.load(loadedAs(database), whole);
-                keys++;
+        } else if (item instanceof Item.Indexes(int database, IndexCatalog catalog, List<String> warnings)) {
+            int target = loadedAs(database);
+            warnings.forEach(warning -> lost.add(target, warning));
+            for (Arguments command : catalog.commands()) {
+                lost.define(target, command);
             }
         }
     }

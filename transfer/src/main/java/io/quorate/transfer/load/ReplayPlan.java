@@ -25,9 +25,9 @@ import java.util.stream.IntStream;
  * What has to be known about a {@link Dataset} before its first key is written.
  *
  * @param databases for each database, the number that it has after the last SWAPDB. Its keys are loaded there at once.
- * @param hasCommands whether any command follows or replaces the snapshot
+ * @param expiry knows the keys that the commands use
  */
-record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands) {
+record ReplayPlan(List<Part> parts, List<Integer> databases, PostponedExpiry expiry) {
     /** The memory of one command: the largest value that the heap allows, and its other arguments. */
     private static final long MAX_COMMAND_BYTES = Math.min(
             Integer.MAX_VALUE,
@@ -75,13 +75,16 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
         void accept(Arguments command, long end) throws IOException;
     }
 
-    /** Reads append-only files completely, and so also verifies them. */
+    /** Reads all commands, and so also verifies them. */
     static ReplayPlan of(Dataset dataset, boolean loadsTruncated, Consumer<String> warnings) throws IOException {
         Scan scan = new Scan();
         List<Part> parts = new ArrayList<>();
         for (Path file : dataset.files()) {
             long size = Files.size(file);
-            Part part = dataset.isAppendOnly() ? scan.read(file, size) : new Part(file, size, size);
+            // Redis appends no commands to such a base.
+            boolean isSnapshot =
+                    !dataset.isAppendOnly() || (file.toString().endsWith(".base.rdb") && hasPreamble(file));
+            Part part = isSnapshot ? new Part(file, size, size) : scan.read(file, size);
             if (size == 0 && !dataset.isAppendOnly()) {
                 throw corruptSnapshot(file, new IOException("it is empty"));
             }
@@ -101,7 +104,7 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
                 IntStream.range(0, Database.COUNT)
                         .mapToObj(scan.origins::indexOf)
                         .toList(),
-                scan.hasCommands);
+                scan.expiry);
     }
 
     long bytes() {
@@ -112,6 +115,15 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
     static boolean hasPreamble(Path appendOnlyFile) throws IOException {
         try (InputStream in = Files.newInputStream(appendOnlyFile)) {
             return new String(in.readNBytes(5), StandardCharsets.ISO_8859_1).matches("(?s)REDIS|VALKE|VCS.*");
+        }
+    }
+
+    /** Reads the header of a snapshot. */
+    static RdbReader open(Path file, InputStream in, Path spoolDirectory) throws IOException {
+        try {
+            return new RdbReader(in, LaterWrites.IGNORED, spoolDirectory);
+        } catch (IOException failure) {
+            throw corruptSnapshot(file, failure);
         }
     }
 
@@ -139,7 +151,7 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
         /** For each database, the number that its keys had at the beginning. */
         List<Integer> origins = IntStream.range(0, Database.COUNT).boxed().toList();
 
-        boolean hasCommands;
+        final PostponedExpiry expiry = new PostponedExpiry();
 
         /** The same, with the swaps of a transaction that may remain incomplete. */
         private List<Integer> swapped = origins;
@@ -152,6 +164,7 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
             committed = start;
             long end = new Part(file, start, size).forEachCommand((command, offset) -> {
                 String name = command.keyword(0);
+                expiry.expect(name, command);
                 if (name.equals("SWAPDB") && command.count() == 3) {
                     swapped = new ArrayList<>(swapped);
                     Collections.swap(swapped, database(file, command.at(1)), database(file, command.at(2)));
@@ -160,7 +173,6 @@ record ReplayPlan(List<Part> parts, List<Integer> databases, boolean hasCommands
                 if (!isInTransaction) {
                     origins = swapped;
                     committed = offset;
-                    hasCommands = true;
                 }
             });
             return new Part(file, start, isInTransaction ? committed : end);

@@ -69,7 +69,7 @@ final class ChunkedStrings {
 
     /** Returns null if the key no longer has this version. */
     private static @Nullable WholeKey version(Site site, Bytes key, Record version) throws RequestFailedException {
-        Optional<WholeKey> read = site.readCollection(key);
+        Optional<WholeKey> read = site.readCollection(key, Long.MAX_VALUE);
         if (read.isPresent() && read.get().record().revision().equals(version.revision())) {
             return read.get();
         }

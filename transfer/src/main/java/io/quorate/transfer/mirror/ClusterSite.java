@@ -100,7 +100,7 @@ public record ClusterSite(String id, Numbering numbering, Cluster cluster) imple
     /** A copy of a JSON value that is not UTF-8 is stored as raw bytes, and the two must compare equal. */
     static Record asCopied(Record record) {
         Value value = record.value();
-        if (value.form() == ValueForm.RAW || value.bytes().asUtf8().isPresent()) {
+        if (value.form() == ValueForm.RAW || value.bytes().isUtf8()) {
             return record;
         }
         Value raw = Value.raw(value.bytes(), Value.OCTET_STREAM);
@@ -123,8 +123,8 @@ public record ClusterSite(String id, Numbering numbering, Cluster cluster) imple
     }
 
     @Override
-    public Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException {
-        return cluster.keys().collection(key, Optional.empty());
+    public Optional<WholeKey> readCollection(Bytes key, long maxBytes) throws RequestFailedException {
+        return cluster.keys().collection(key, Optional.empty(), maxBytes);
     }
 
     private Optional<Revision> revisionOf(Copy copy, BulkResult result) throws RequestFailedException {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs a mirror. One thread per cluster watches for changes and fills the {@link Backlog}; a third drains it through
- * the {@link Reconciler}, and leaves collections to further threads. Transient failures are retried indefinitely.
+ * the {@link Reconciler}, and leaves large collections to further threads. Transient failures are retried indefinitely.
  */
 public final class Mirror {
     private static final int CONCURRENT_BATCHES = 16;

@@ -1,24 +1,31 @@
 package io.quorate.transfer.mirror;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.CollectionSummary;
 import io.quorate.api.Problem;
 import io.quorate.api.Record;
 import io.quorate.api.Revision;
 import io.quorate.core.key.Database;
 import io.quorate.transfer.admin.RequestFailedException;
 import io.quorate.transfer.key.DatabaseLimit;
+import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.WholeKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +40,15 @@ final class Reconciler {
     /** For how long the target's size limits are assumed to stay the same. */
     private static final long LIMITS_MILLIS = 1_000;
 
+    /** A larger collection is not copied with its batch, which it would hold up. */
+    private static final int SMALL_BYTES = 32 << 10;
+
+    /** A longer collection is not read to find out its size. */
+    private static final int SMALL_LENGTH = 500;
+
+    /** For all batches together, because the first page of a short collection may still be large. */
+    private static final int CONCURRENT_READS = 16;
+
     final AtomicLong copied = new AtomicLong();
 
     /** The clients' numbers of the target's databases that lack a key because they evict. */
@@ -43,11 +59,24 @@ final class Reconciler {
     private final LedgerV1 ledger;
     private final boolean bothWays;
     private final LongSupplier clock;
+    private final Semaphore reads = new Semaphore(CONCURRENT_READS, true);
 
     private Map<Database, DatabaseLimit> evicting = Map.of();
     private long evictingUntilMillis = Long.MIN_VALUE;
 
-    private record Step(Side target, Site.Copy copy, CommonAncestor before, long expiresMillis) {}
+    /** @param replaced the target's version, on which the write is conditional */
+    private record Step(
+            Side target,
+            Bytes key,
+            Optional<Record> version,
+            Optional<ElementSpool> elements,
+            Optional<Record> replaced,
+            CommonAncestor before,
+            long expiresMillis) {
+        Site.Copy copy() {
+            return new Site.Copy(key, version, CommonAncestor.revisionOf(replaced), elements);
+        }
+    }
 
     Reconciler(Site from, Site to, LedgerV1 ledger, boolean bothWays, LongSupplier clock) {
         this.clock = clock;
@@ -60,7 +89,7 @@ final class Reconciler {
     /**
      * Returns the keys that were modified concurrently and must be reconciled again.
      *
-     * @param staleCollections receives the keys that need {@link #copyCollection}
+     * @param staleCollections receives the large collections, which need {@link #copyCollection}
      */
     List<Bytes> reconcile(List<Bytes> keys, Consumer<Bytes> staleCollections) throws RequestFailedException {
         List<Optional<Record>> allFrom = bothWays ? ChunkedStrings.read(from, keys) : from.read(keys);
@@ -68,6 +97,7 @@ final class Reconciler {
         long aheadMillis = aheadMillis(allFrom, allTo);
         Map<Bytes, CommonAncestor> updates = new HashMap<>();
         List<Step> steps = new ArrayList<>();
+        Map<Bytes, Optional<Record>> shortCollections = new LinkedHashMap<>();
         for (int i = 0; i < keys.size(); i++) {
             Bytes key = keys.get(i);
             Optional<Record> atFrom = allFrom.get(i);
@@ -79,7 +109,10 @@ final class Reconciler {
                 continue;
             }
             if (isCollection(atFrom) || (bothWays && isCollection(atTo))) {
-                if (isStaleCollection(before, atFrom, atTo)) {
+                boolean isStale = isStaleCollection(before, atFrom, atTo);
+                if (isStale && isShort(atFrom.orElseThrow())) {
+                    shortCollections.put(key, atTo);
+                } else if (isStale) {
                     staleCollections.accept(key);
                 }
                 continue;
@@ -103,19 +136,70 @@ final class Reconciler {
             if (bothWays || atFrom.isPresent() || !before.equals(CommonAncestor.NONE)) {
                 Side target = bothWays ? before.winner(atFrom, atTo).other() : Side.TO;
                 Optional<Record> version = target.pick(atTo, atFrom);
-                Optional<Record> replaced = target.pick(atFrom, atTo);
-                updates.put(key, before.sending(target, version, replaced));
                 steps.add(new Step(
                         target,
-                        new Site.Copy(key, version, CommonAncestor.revisionOf(replaced), Optional.empty()),
+                        key,
+                        version,
+                        Optional.empty(),
+                        target.pick(atFrom, atTo),
                         before,
                         expiry(version, aheadMillis)));
             }
         }
-        ledger.save(updates);
-        List<Bytes> conflicts = new ArrayList<>(write(Side.FROM, steps));
-        conflicts.addAll(write(Side.TO, steps));
-        return conflicts;
+        return write(updates, steps, shortCollections, staleCollections);
+    }
+
+    private static boolean isShort(Record collection) {
+        return CollectionSummary.of(collection.value())
+                .filter(summary -> summary.length() <= SMALL_LENGTH)
+                .isPresent();
+    }
+
+    /**
+     * Reads the short collections, and writes those that are small together with the other steps.
+     *
+     * @param collections the target's version of each
+     */
+    private List<Bytes> write(
+            Map<Bytes, CommonAncestor> updates,
+            List<Step> steps,
+            Map<Bytes, Optional<Record>> collections,
+            Consumer<Bytes> large)
+            throws RequestFailedException {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        List<WholeKey> small = collections.keySet().stream()
+                .gather(Gatherers.mapConcurrent(CONCURRENT_READS, key -> readSmall(key, hasFailed)))
+                .flatMap(Optional::stream)
+                .toList();
+        try {
+            for (WholeKey whole : small) {
+                steps.add(step(whole, Objects.requireNonNull(collections.remove(whole.key()))));
+            }
+            collections.keySet().forEach(large);
+            return write(updates, steps);
+        } finally {
+            small.forEach(WholeKey::close);
+        }
+    }
+
+    /** After an error, the rest of the batch is left to {@link #copyCollection} too, which reports it. */
+    private Optional<WholeKey> readSmall(Bytes key, AtomicBoolean hasFailed) {
+        reads.acquireUninterruptibly();
+        try {
+            return hasFailed.get() ? Optional.empty() : from.readCollection(key, SMALL_BYTES);
+        } catch (RequestFailedException failed) {
+            hasFailed.set(true);
+            return Optional.empty();
+        } finally {
+            reads.release();
+        }
+    }
+
+    private Step step(WholeKey whole, Optional<Record> replaced) throws RequestFailedException {
+        Optional<Record> version = Optional.of(whole.record());
+        CommonAncestor before = ledger.get(whole.key());
+        requireNoRegression(Side.FROM, before, version);
+        return new Step(Side.TO, whole.key(), version, whole.elements(), replaced, before, Record.NEVER);
     }
 
     /** A key that the target may have evicted is not copied until it changes, because that would only evict another. */
@@ -164,21 +248,11 @@ final class Reconciler {
      */
     boolean copyCollection(Bytes key) throws RequestFailedException {
         Optional<Record> replaced = to.read(List.of(key)).getFirst();
-        try (WholeKey whole = from.readCollection(key).orElse(null)) {
+        try (WholeKey whole = from.readCollection(key, Long.MAX_VALUE).orElse(null)) {
             if (whole == null) {
                 return !isCollection(from.read(List.of(key)).getFirst());
             }
-            Optional<Record> version = Optional.of(whole.record());
-            CommonAncestor before = ledger.get(key);
-            requireNoRegression(Side.FROM, before, version);
-            requireNoRollback(Side.FROM);
-
-            ledger.save(Map.of(key, before.sending(Side.TO, version, replaced)));
-            Optional<Revision> written = to.write(whole, CommonAncestor.revisionOf(replaced));
-            if (written.isPresent()) {
-                ledger.save(Map.of(key, CommonAncestor.of(whole.record().revision(), written.get())));
-                copied.incrementAndGet();
-            }
+            write(new HashMap<>(), List.of(step(whole, replaced)));
             return true;
         }
     }
@@ -241,6 +315,16 @@ final class Reconciler {
                         + LedgerV1.NEW_LEDGER_ADVICE);
     }
 
+    /** Saves the updates and the intent of each step, takes the steps, and returns the keys whose condition has failed. */
+    private List<Bytes> write(Map<Bytes, CommonAncestor> updates, List<Step> steps) throws RequestFailedException {
+        steps.forEach(
+                step -> updates.put(step.key(), step.before().sending(step.target(), step.version(), step.replaced())));
+        ledger.save(updates);
+        List<Bytes> conflicts = new ArrayList<>(write(Side.FROM, steps));
+        conflicts.addAll(write(Side.TO, steps));
+        return conflicts;
+    }
+
     private List<Bytes> write(Side target, List<Step> all) throws RequestFailedException {
         List<Step> steps = all.stream().filter(step -> step.target() == target).toList();
         if (steps.isEmpty()) {
@@ -255,15 +339,15 @@ final class Reconciler {
         Map<Bytes, CommonAncestor> base = new HashMap<>();
         List<Bytes> conflicts = new ArrayList<>();
         for (Step step : steps) {
-            Revision source = CommonAncestor.revisionOf(step.copy().version());
+            Revision source = CommonAncestor.revisionOf(step.version());
             Optional<Revision> copy = written.next();
             base.put(
-                    step.copy().key(),
+                    step.key(),
                     copy.map(now -> target.pick(CommonAncestor.of(now, source), CommonAncestor.of(source, now))
                                     .expiring(step.expiresMillis()))
                             .orElse(step.before()));
             if (copy.isEmpty()) {
-                conflicts.add(step.copy().key());
+                conflicts.add(step.key());
             }
         }
         ledger.save(base);

@@ -55,8 +55,8 @@ interface Site {
     /** Returns the databases that evict. */
     Map<Database, DatabaseLimit> evicting();
 
-    /** See {@code ClusterReads.collection}. */
-    Optional<WholeKey> readCollection(Bytes key) throws RequestFailedException;
+    /** See {@link ClusterKeys#collection(Bytes, Optional, long)}. */
+    Optional<WholeKey> readCollection(Bytes key, long maxBytes) throws RequestFailedException;
 
     /**
      * Returns the salvages and restores that may have lost writes, as reported by the active controller. Throws if

@@ -15,6 +15,7 @@ import io.quorate.redis.rdb.RdbException;
 import io.quorate.redis.rdb.RdbFormat;
 import io.quorate.redis.rdb.RdbInput;
 import io.quorate.redis.rdb.ValueReader;
+import io.quorate.redis.rdb.ValueType;
 import io.quorate.redis.search.IndexCatalog;
 import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.Item;
@@ -139,13 +140,14 @@ public final class RdbReader implements KeySource {
     }
 
     /** Returns the next item. The result is empty only if the checksum was right, and no further data followed it. */
-    Optional<Item> next() throws IOException {
+    public Optional<Item> next() throws IOException {
         try {
             Optional<Item> next = Optional.ofNullable(auxiliary.poll());
             while (next.isEmpty() && !hasEnded) {
                 pendingBytes = 0;
                 isOversized = false;
-                next = read(in.unsignedByte()).or(() -> Optional.ofNullable(auxiliary.poll()));
+                next = read(in.unsignedByte());
+                next = next.isPresent() ? next : Optional.ofNullable(auxiliary.poll());
             }
             return next;
         } catch (RdbException rejected) {
@@ -248,6 +250,9 @@ public final class RdbReader implements KeySource {
     }
 
     private Optional<Item> key(int type, Bytes key) {
+        if (type == ValueType.STRING && !isOversized && in.hasShortString()) {
+            return Optional.of(new Item.Key(database, WholeKey.of(key, in.string(), expiresMillis)));
+        }
         try {
             return WholeKey.decode(key, expiresMillis, new ElementSpool(spoolDirectory), sink -> value(type, sink))
                     .map(whole -> new Item.Key(database, whole));

@@ -3,7 +3,10 @@ package io.quorate.transfer.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.Element;
+import io.quorate.api.Lifetime;
 import io.quorate.client.BulkResult;
+import io.quorate.transfer.key.ElementSpool;
 import io.quorate.transfer.key.WholeKey;
 import io.quorate.transfer.redis.RedisAddress;
 import io.quorate.transfer.redis.RedisSockets;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +30,9 @@ import org.junit.jupiter.api.Test;
 class PayloadPipelineTest {
     private static final Bytes A = Bytes.utf8("a");
     private static final Bytes B = Bytes.utf8("b");
-    private static final List<WholeKey> DUMPS = List.of(WholeKey.of(A, A, 1), WholeKey.of(B, B, 1));
+    private static final List<WholeKey> DUMPS = List.of(
+            WholeKey.of(A, A, 1).with(ElementSpool.of(Stream.of(Element.of(Element.Kind.MEMBER, A)))),
+            WholeKey.of(B, B, 1));
 
     private final List<RedisSockets> workers = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -65,8 +71,8 @@ class PayloadPipelineTest {
     void anotherClusterAtTheAdvertisedAddressIsNotWritten() throws Exception {
         Future<String> received = worker("theirs", "+OK\r\n+OK\r\n");
 
-        assertThat(pipeline.restore(DUMPS, true)).isEmpty();
-        assertThat(received.get()).doesNotContain("RESTORE");
+        assertThat(pipeline.restore(DUMPS, true, _ -> Lifetime.FOREVER)).isEmpty();
+        assertThat(received.get()).doesNotContain("RESTORE", "SET");
         assertThat(notes).singleElement().asString().contains("over HTTP", "not a worker of this cluster");
     }
 
@@ -76,9 +82,9 @@ class PayloadPipelineTest {
         Future<String> _ = worker("ours", "-BUSYKEY\r\n-MISCONF\r\n");
         BulkResult unknown = new BulkResult.Unknown("");
 
-        assertThat(pipeline.restore(DUMPS, false)).isEqualTo(Map.of(A, unknown, B, unknown));
-        assertThat(first.get()).doesNotContain("REPLACE");
-        assertThat(pipeline.restore(DUMPS, false))
+        assertThat(pipeline.restore(DUMPS, false, _ -> new Lifetime.For(7))).isEqualTo(Map.of(A, unknown, B, unknown));
+        assertThat(first.get()).doesNotContain("REPLACE", "ABSTTL").contains("RESTORE", "PX\r\n$1\r\n7\r\n$2\r\nNX");
+        assertThat(pipeline.restore(DUMPS, false, _ -> Lifetime.FOREVER))
                 .isEqualTo(Map.of(A, new BulkResult.ConditionFailed(false), B, unknown));
         assertThat(notes).isEmpty();
     }

@@ -75,8 +75,9 @@ class LoadTest {
                 .toList();
         sent.addAll(lines);
         return CompletableFuture.completedFuture(lines.stream()
-                .map(line ->
-                        line.startsWith("SCAN") ? Reply.array(Reply.bulk("0"), Reply.array()) : replies.apply(line))
+                .map(line -> line.startsWith("PEXPIRETIME")
+                        ? new Reply.Int(-1)
+                        : line.startsWith("SCAN") ? Reply.array(Reply.bulk("0"), Reply.array()) : replies.apply(line))
                 .toList());
     }
 
@@ -88,9 +89,10 @@ class LoadTest {
 
     private String load() throws StartupException, IOException {
         try {
-            prepare().run(this::run, NO_LIMIT, acceptsLoss);
+            prepare().run(this::run, Optional.empty(), NO_LIMIT, acceptsLoss);
         } catch (CancellationException complete) {
-            return String.join("; ", sent);
+            assertThat(sent).endsWith("WAITAOF 1 0 0");
+            return String.join("; ", sent).replaceFirst("(; SELECT 0)?(; )?WAITAOF 1 0 0$", "");
         }
         throw new AssertionError("The load was not committed");
     }
@@ -270,7 +272,7 @@ class LoadTest {
         write("appendonly.aof", commands("INCR a"));
         Load load = prepare();
         write("appendonly.aof", commands("INCR a; INCR a"));
-        assertThatThrownBy(() -> load.run(this::run, NO_LIMIT, acceptsLoss))
+        assertThatThrownBy(() -> load.run(this::run, Optional.empty(), NO_LIMIT, acceptsLoss))
                 .hasMessageContaining("Redis is still running");
         assertThat(committed).isEmpty();
     }

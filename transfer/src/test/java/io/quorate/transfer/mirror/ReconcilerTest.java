@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +95,7 @@ class ReconcilerTest {
         @Override
         public List<Optional<Revision>> write(List<Copy> copies) throws RequestFailedException {
             beforeWrite.run();
+            copies.forEach(copy -> copy.elements().ifPresent(written -> elements = written.chunk(0)));
             var revisions = copies.stream()
                     .map(copy -> Optional.of(copy.key())
                             .filter(key -> !losesRequests && copy.expected().equals(CommonAncestor.revisionOf(at(key))))
@@ -114,10 +116,14 @@ class ReconcilerTest {
         }
 
         @Override
-        public Optional<WholeKey> readCollection(Bytes key) {
+        public Optional<WholeKey> readCollection(Bytes key, long maxBytes) throws RequestFailedException {
+            if (losesRequests) {
+                throw RequestFailedException.unknownOutcome("lost");
+            }
             ElementSpool spool = new ElementSpool();
             elements.forEach(spool::add);
-            return at(key).map(record -> new WholeKey(key, record, Optional.of(spool)));
+            return at(key).map(record -> new WholeKey(key, record, Optional.of(spool)))
+                    .filter(_ -> spool.bytes() <= maxBytes);
         }
 
         @Override
@@ -374,7 +380,51 @@ class ReconcilerTest {
     }
 
     private static void storeCollection(Memory site) {
-        site.store(KEY, Optional.of(new CollectionSummary("list", 1).toValue()), Record.NEVER);
+        storeCollection(site, KEY, 1_000);
+    }
+
+    private static void storeCollection(Memory site, Bytes key, int length) {
+        site.store(key, Optional.of(new CollectionSummary("list", length).toValue()), Record.NEVER);
+    }
+
+    @Test
+    void smallCollectionsAreCopiedInOneWriteWithTheStringsOfTheirBatch() {
+        List<Bytes> keys = List.of(Bytes.utf8("a"), Bytes.utf8("b"));
+        keys.forEach(key -> storeCollection(from, key, 1));
+        from.elements = List.of(Element.of(Element.Kind.VALUE, KEY));
+        from.set(KEY, "text");
+        AtomicInteger writes = new AtomicInteger();
+        to.beforeWrite = writes::incrementAndGet;
+
+        pass(false);
+
+        assertThat(to.records).containsOnlyKeys(keys.getFirst(), keys.getLast(), KEY);
+        assertThat(to.elements).isEqualTo(from.elements);
+        assertThat(writes).hasValue(1);
+        assertThat(stale).isEmpty();
+        assertThat(pass(false)).as("the ledger has both revisions").isTrue();
+    }
+
+    @Test
+    void aShortCollectionWithLargeElementsIsLeftToItsOwnCopy() {
+        storeCollection(from, KEY, 1);
+        from.elements = List.of(Element.of(Element.Kind.VALUE, Bytes.wrap(new byte[1 << 20])));
+
+        pass(false);
+
+        assertThat(stale).containsExactly(KEY);
+        assertThat(to.records).isEmpty();
+    }
+
+    @Test
+    void aSmallCollectionThatCannotBeReadIsLeftToItsOwnCopy() throws RequestFailedException {
+        storeCollection(from, KEY, 1);
+        from.losesRequests = true;
+
+        reconcile(false);
+
+        assertThat(stale).containsExactly(KEY);
+        assertThatThrownBy(this::copyCollection).isInstanceOf(RequestFailedException.class);
     }
 
     private void copyCollection() throws RequestFailedException {
@@ -393,11 +443,13 @@ class ReconcilerTest {
         }
     }
 
-    @Test
-    void aCopyOfACollectionIsDeletedEvenIfItsResponseWasLost() throws RequestFailedException {
-        storeCollection(from);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyOfACollectionIsDeletedEvenIfItsResponseWasLost(boolean isSmall) throws RequestFailedException {
+        storeCollection(from, KEY, isSmall ? 1 : 1_000);
         to.losesAnswers = true;
-        assertThatThrownBy(this::copyCollection).isInstanceOf(RequestFailedException.class);
+        assertThatThrownBy(isSmall ? () -> reconcile(false) : this::copyCollection)
+                .isInstanceOf(RequestFailedException.class);
         to.losesAnswers = false;
         from.set(KEY, "");
         reconcile(false);

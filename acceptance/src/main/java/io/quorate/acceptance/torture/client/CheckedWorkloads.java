@@ -1,6 +1,7 @@
 package io.quorate.acceptance.torture.client;
 
 import io.quorate.acceptance.harness.Polling;
+import io.quorate.acceptance.torture.cluster.RunPlan;
 import io.quorate.acceptance.torture.cluster.TorturedCluster;
 import io.quorate.client.QuorateClient;
 import java.time.Duration;
@@ -27,6 +28,8 @@ public final class CheckedWorkloads implements AutoCloseable {
         all.put("search", new SearchClients(cluster));
         all.put("pop", new SharedQueue(cluster));
         all.put("job", new ReliableQueue(cluster));
+        all.put("relaxed", new Journals(cluster, RunPlan.RELAXED_DATABASE));
+        all.put("durable", new Journals(cluster, RunPlan.DURABLE_NEIGHBOR));
         transfers = new Transfers(cluster);
         all.put("transfer", transfers);
         LockHolders holders = new LockHolders(cluster);

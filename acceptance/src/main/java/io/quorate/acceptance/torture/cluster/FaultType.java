@@ -8,6 +8,10 @@ public enum FaultType {
     KILL,
     /** All nodes are killed at once and restarted. */
     KILL_ALL,
+    /** A worker is killed, and loses the records that it has not synced. */
+    POWER_LOSS,
+    /** The same happens to all nodes at once. */
+    POWER_LOSS_ALL,
     /** The active controller is killed and started again. */
     KILL_CONTROLLER,
     /** A worker is suspended for a while. */

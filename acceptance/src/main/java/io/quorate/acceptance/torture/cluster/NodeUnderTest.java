@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A controller, worker or client process. This class signals only the process that it started. */
@@ -79,7 +80,7 @@ public final class NodeUnderTest {
     }
 
     /** Sends SIGKILL without waiting for the exit. */
-    synchronized void beginKill() {
+    public synchronized void beginKill() {
         allowExit();
         process.ifPresent(last -> last.process().destroyForcibly());
     }
@@ -140,6 +141,18 @@ public final class NodeUnderTest {
     /** Deletes the data directory's contents. The process must be stopped. */
     public void loseDisk() {
         RunCleanup.deleteAllIn(data);
+    }
+
+    /** Deletes the records that the logs have handed to the operating system, but not synced. The process must be stopped. */
+    public void losePower() {
+        Unchecked.io(() -> {
+            try (Stream<Path> files = Files.find(data, Integer.MAX_VALUE, (file, _) -> file.endsWith("log/unsynced"))) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+            return data;
+        });
     }
 
     /** Copies the data directory while the process is suspended, like a volume snapshot. */

@@ -3,10 +3,13 @@ package io.quorate.acceptance.torture.cluster;
 import io.quorate.acceptance.harness.ToolCommand;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
+import io.quorate.core.key.Database;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Visibility;
@@ -22,6 +25,27 @@ public final class RunPlan {
     public static final List<String> CONTROLLERS = List.of("c1", "c2", "c3");
     public static final List<String> NODES =
             Stream.concat(CONTROLLERS.stream(), WORKERS.stream()).toList();
+
+    public static final int RELAXED_DATABASE = 4;
+
+    /** A durable database in the partition of the relaxed one. */
+    public static final int DURABLE_NEIGHBOR = IntStream.range(RELAXED_DATABASE + 1, Database.COUNT)
+            .filter(number -> partitionOfDatabase(number) == partitionOfDatabase(RELAXED_DATABASE))
+            .findFirst()
+            .orElseThrow();
+
+    /** The bugs that a run can imitate, to test its checks. */
+    public enum Plant {
+        /** A durable database is acknowledged like a relaxed one. */
+        EARLY_REPLY,
+        /** Unsynced records are only in the memory of a process, and do not survive {@code kill-all}. */
+        VOLATILE_RECORDS;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
 
     /** The worker whose data is on the small disk, if the run has one. */
     public static final String SMALL_DISK_WORKER = WORKERS.getLast();
@@ -93,6 +117,18 @@ public final class RunPlan {
     @Option(names = "--loops", paramLabel = "N", description = "The event loops of each worker, 1 to 4.")
     public int loops = 1;
 
+    @Option(
+            names = "--plant",
+            paramLabel = "BUG,…",
+            split = ",",
+            showDefaultValue = Visibility.NEVER,
+            description = "Imitates bugs that the run must find: some of ${COMPLETION-CANDIDATES}.")
+    public List<Plant> plants = List.of();
+
+    private static int partitionOfDatabase(int number) {
+        return new Database(number).partition(new Partitioning(PARTITIONS));
+    }
+
     public static int partitionOf(String key) {
         return new Partitioning(PARTITIONS).of(Bytes.utf8(key));
     }
@@ -128,6 +164,7 @@ public final class RunPlan {
         return "./quorate torture --minutes %s --seed %d --clients %d --faults %s"
                         .formatted(minutes, seed, clients, types)
                 + (loops > 1 ? " --loops " + loops : "")
+                + plants.stream().map(plant -> " --plant " + plant).collect(Collectors.joining())
                 + (secure ? " --secure" : "")
                 + (longRequests ? " --long-requests" : "")
                 + (restores > 0 ? " --backup " + restores : "");

@@ -27,7 +27,9 @@ public final class TortureEnvironment implements AutoCloseable {
             network.losePackets("w1", List.of("w2"), 1);
             network.heal();
         });
-        setUp(plan, FaultType.SLOW_DISK, () -> SystemCommand.requireRoot("tracing a process", "strace"));
+        for (FaultType type : List.of(FaultType.SLOW_DISK, FaultType.POWER_LOSS, FaultType.POWER_LOSS_ALL)) {
+            setUp(plan, type, () -> SystemCommand.requireRoot("tracing a process", "strace"));
+        }
         setUp(
                 plan,
                 FaultType.FILL_DISK,

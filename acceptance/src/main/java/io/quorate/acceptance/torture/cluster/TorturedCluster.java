@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -56,7 +57,11 @@ public final class TorturedCluster implements AutoCloseable {
     private final Optional<SecureRun> secure;
     private final Map<String, NodeUnderTest> nodes = new LinkedHashMap<>();
     private final List<NodeUnderTest> clientProcesses = new CopyOnWriteArrayList<>();
+    private final List<PowerFailure> powerFailures = new ArrayList<>();
     private final ControllerView view;
+
+    /** A power failure of all machines, and the time from which their syncs did not return. */
+    public record PowerFailure(long syncsStoppedNanos, long nanos) {}
 
     /**
      * @param hasSmallDisk whether a file system is mounted at {@link #smallDisk}
@@ -225,10 +230,18 @@ public final class TorturedCluster implements AutoCloseable {
         nodes.values().forEach(NodeUnderTest::start);
     }
 
-    /** Sends SIGKILL to all nodes at once and waits for them to exit. */
-    public void killAll() {
-        nodes.values().forEach(NodeUnderTest::beginKill);
-        nodes.values().forEach(NodeUnderTest::kill);
+    /** Those so far. Confined to the thread that injects the faults. */
+    public List<PowerFailure> powerFailures() {
+        return powerFailures;
+    }
+
+    /** Makes a database relaxed, and returns the problem that remains after the timeout, if any. */
+    public Optional<String> relax(int database, Duration timeout) {
+        return Polling.untilSolved(
+                timeout,
+                () -> Optional.of(view.post("/admin/durability", Map.of("database", database, "durability", "relaxed")))
+                        .filter(reply -> !reply.isSuccess())
+                        .map(Object::toString));
     }
 
     /** Kills all nodes and prevents restarts. */

@@ -2,6 +2,7 @@ package io.quorate.acceptance.torture.fault;
 
 import io.quorate.acceptance.harness.ClusterStatus;
 import io.quorate.acceptance.harness.Polling;
+import io.quorate.acceptance.harness.SystemCommand;
 import io.quorate.acceptance.harness.Unchecked;
 import io.quorate.acceptance.torture.cluster.FaultType;
 import io.quorate.acceptance.torture.cluster.NodeUnderTest;
@@ -14,6 +15,8 @@ import io.quorate.platform.threads.Pause;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -34,6 +37,8 @@ record FaultInjector(TortureEnvironment environment, SplittableRandom random, Se
         return switch (kind) {
             case KILL -> kill(worker());
             case KILL_ALL -> killAll();
+            case POWER_LOSS -> losePower(worker());
+            case POWER_LOSS_ALL -> loseAllPower();
             case KILL_CONTROLLER -> killController(activeController());
             case PAUSE -> pause(worker());
             case PAUSE_CONTROLLER -> pause(controller());
@@ -101,8 +106,42 @@ record FaultInjector(TortureEnvironment environment, SplittableRandom random, Se
     }
 
     private ActiveFault killAll() {
-        cluster().killAll();
+        killWhileSyncsHang(cluster().nodes());
+        if (cluster().plan.plants.contains(RunPlan.Plant.VOLATILE_RECORDS)) {
+            cluster().nodes().forEach(NodeUnderTest::losePower);
+        }
         return ActiveFault.timed("kill -9 of all processes", random.nextLong(100, 2_000), cluster()::startAll);
+    }
+
+    private ActiveFault losePower(NodeUnderTest worker) {
+        killWhileSyncsHang(List.of(worker));
+        worker.losePower();
+        return ActiveFault.timed(
+                "power failure of " + worker.id(), random.nextLong(100, 5_000), worker::start, worker.id());
+    }
+
+    private ActiveFault loseAllPower() {
+        long startNanos = System.nanoTime();
+        killWhileSyncsHang(cluster().nodes());
+        cluster().powerFailures().add(new TorturedCluster.PowerFailure(startNanos, System.nanoTime()));
+        cluster().nodes().forEach(NodeUnderTest::losePower);
+        return ActiveFault.timed("power failure of all nodes", random.nextLong(100, 2_000), cluster()::startAll);
+    }
+
+    /** Kills the nodes at once, after a time in which no worker could sync what it acknowledged in the relaxed database. */
+    private void killWhileSyncsHang(Collection<NodeUnderTest> victims) {
+        long millis = random.nextLong(500, 2_500);
+        List<SlowSyncs> hanging = new ArrayList<>();
+        try {
+            if (SystemCommand.isRoot() && SystemCommand.find("strace").isPresent()) {
+                RunPlan.WORKERS.forEach(id -> hanging.add(cluster().node(id).delaySyncs(SlowSyncs.FOREVER)));
+                Pause.millis(millis);
+            }
+            victims.forEach(NodeUnderTest::beginKill);
+        } finally {
+            hanging.forEach(SlowSyncs::close);
+        }
+        victims.forEach(NodeUnderTest::kill);
     }
 
     private ActiveFault killController(NodeUnderTest controller) {

@@ -112,7 +112,7 @@ public final class FaultScheduler {
                         .formatted(HEALTHY_TIMEOUT.toSeconds(), what, text)));
         long healthyNanos = System.nanoTime();
         // While all nodes are down, none can respond.
-        long fromNanos = kind == FaultType.KILL_ALL ? healedNanos : injectedNanos;
+        long fromNanos = kind == FaultType.KILL_ALL || kind == FaultType.POWER_LOSS_ALL ? healedNanos : injectedNanos;
         Set<Integer> affected = affected(leaders, affectedNodes);
         awaitWrites(affected, healedNanos);
         reports.add(new FaultReport(

@@ -32,11 +32,14 @@ public final class SlowSyncs implements AutoCloseable {
                 "-e",
                 "inject=" + CALLS + ":delay_enter=" + delay.toMillis() + "ms"));
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-            threads.filter(SlowSyncs::syncs)
-                    .forEach(thread ->
-                            command.addAll(List.of("-p", thread.getFileName().toString())));
+            List<Path> traced = threads.filter(SlowSyncs::syncs).toList();
+            traced.forEach(
+                    thread -> command.addAll(List.of("-p", thread.getFileName().toString())));
             tracer = new ProcessBuilder(command).start();
-            if (tracer.errorReader().lines().noneMatch(line -> line.endsWith("attached"))) {
+            // It prints one line for each thread, also for one that has ended meanwhile.
+            List<String> lines =
+                    tracer.errorReader().lines().limit(traced.size()).toList();
+            if (lines.stream().noneMatch(line -> line.endsWith("attached"))) {
                 throw new IllegalStateException("strace cannot attach to process " + pid);
             }
         } catch (IOException e) {

@@ -27,13 +27,16 @@ public final class ConfigCommand extends AdminCommand {
 
     private static void print(AdminApi.Settings settings, Output out) {
         out.print(
-                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s%nPARTITIONER=%s%s"
+                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s%nPARTITIONER=%s%s%s"
                         .formatted(
                                 settings.partitions(),
                                 settings.replicas(),
                                 settings.writeQuorum(),
                                 settings.security(),
                                 settings.partitioner(),
+                                settings.durability()
+                                        .map("%nDURABILITY=%s"::formatted)
+                                        .orElse(""),
                                 settings.redis().map(ConfigCommand::lines).orElse("")),
                 settings);
         if (!out.isJson()) {
@@ -61,7 +64,7 @@ public final class ConfigCommand extends AdminCommand {
         private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
         private static final String NAMES =
-                "REPLICAS, WRITE_QUORUM or SECURITY, or for Redis clients REDIS_PROFILE, REDIS_DATABASE, REDELIVER or ALLOW_FLUSH";
+                "REPLICAS, WRITE_QUORUM, DURABILITY or SECURITY, or for Redis clients REDIS_PROFILE, REDIS_DATABASE, REDELIVER or ALLOW_FLUSH";
         private static final long POLL_MILLIS = 100;
 
         @Parameters(index = "0", paramLabel = "NAME", description = NAMES + ".")
@@ -71,7 +74,7 @@ public final class ConfigCommand extends AdminCommand {
                 index = "1",
                 paramLabel = "VALUE",
                 description =
-                        "An integer from 1 to 7; for SECURITY, off, optional or required; for REDIS_DATABASE, 0 to 255; for the other Redis settings, yes or no.")
+                        "An integer from 1 to 7; for DURABILITY, durable or relaxed; for SECURITY, off, optional or required; for REDIS_DATABASE, 0 to 255; for the other Redis settings, yes or no.")
         private String value = "";
 
         @Option(names = "--plan", description = "Only shows which replicas would move and which writes would block.")
@@ -80,9 +83,14 @@ public final class ConfigCommand extends AdminCommand {
         @Override
         protected void run(AdminClient admin) throws CommandFailedException {
             Optional<AdminApi.RedisSettings> redis = redisUpdate();
-            if (redis.isPresent()) {
+            Optional<String> durability = given(Setting.DURABILITY, Setting.DURABILITY.type());
+            if (redis.isPresent() || durability.isPresent()) {
                 rejectPlan();
-                admin.post("/admin/redis", redis.get(), AdminApi.RedisSettings.class);
+                if (redis.isPresent()) {
+                    admin.post("/admin/redis", redis.get(), AdminApi.RedisSettings.class);
+                } else {
+                    DatabaseCommands.change(admin, Optional.empty(), durability.get());
+                }
                 print(admin.settings(), out);
                 return;
             }

@@ -7,6 +7,7 @@ import io.quorate.cli.command.Output;
 import io.quorate.cli.command.RemoteCommand;
 import io.quorate.cli.command.Table;
 import io.quorate.cli.command.key.BulkClient;
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.http.controller.AdminApi;
@@ -21,6 +22,7 @@ import io.quorate.transfer.redis.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,18 +32,20 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate database}. */
 @Command(
         name = "database",
-        description = "Shows and limits the sizes of Redis databases, and allows writes to them.",
+        description = "Shows the databases, and sets their size limits and durability.",
         subcommands = {
             DatabaseCommands.ListDatabases.class,
             DatabaseCommands.Limit.class,
+            DatabaseCommands.SetDurability.class,
             DatabaseCommands.AllowWrites.class
         })
 public final class DatabaseCommands extends CommandGroup {
     private static final String ROUTE = "/admin/databases";
+    private static final String DURABLE = Durability.DURABLE.label();
 
     private static void list(AdminClient admin, Output out) throws RequestFailedException {
         AdminApi.DatabaseList list = admin.get(ROUTE, AdminApi.DatabaseList.class);
-        Table table = new Table("DATABASE", "PARTITION", "KEYS", "SIZE", "LIMIT", "POLICY", "USED");
+        Table table = new Table("DATABASE", "PARTITION", "KEYS", "SIZE", "LIMIT", "POLICY", "USED", "DURABILITY");
         for (AdminApi.Database each : list.databases()) {
             table.row(
                     Integer.toString(each.database()),
@@ -54,18 +58,30 @@ public final class DatabaseCommands extends CommandGroup {
                             ? "-"
                             : each.bytes()
                                     .map(bytes -> 100 * bytes / each.maxBytes() + "%")
-                                    .orElse("?"));
+                                    .orElse("?"),
+                    each.durability().orElse(DURABLE));
         }
-        list.defaultLimit()
-                .ifPresent(limit ->
-                        table.row("default", "-", "-", "-", Output.size(limit.maxBytes()), limit.policy(), "-"));
+        String durability = list.defaultDurability().orElse(DURABLE);
+        if (list.defaultLimit().isPresent() || !durability.equals(DURABLE)) {
+            table.row(
+                    "default",
+                    "-",
+                    "-",
+                    "-",
+                    list.defaultLimit()
+                            .map(limit -> Output.size(limit.maxBytes()))
+                            .orElse("-"),
+                    list.defaultLimit().map(AdminApi.DefaultLimit::policy).orElse("-"),
+                    "-",
+                    durability);
+        }
         out.print(table.toString(), list);
         if (list.databases().getFirst().keys().isEmpty()) {
             out.note("The keys cannot be counted now, so databases may be missing.");
         }
     }
 
-    @Command(name = "list", description = "Lists the databases that have keys or a limit.")
+    @Command(name = "list", description = "Lists the databases that have keys or a setting of their own.")
     static final class ListDatabases extends AdminCommand {
         @Override
         protected void run(AdminClient admin) throws RequestFailedException {
@@ -110,11 +126,60 @@ public final class DatabaseCommands extends CommandGroup {
                     AdminApi.DatabaseList.class);
             list(admin, out);
         }
+    }
 
-        private static void require(boolean isValid, String message) throws CommandFailedException {
-            if (!isValid) {
-                throw CommandFailedException.usage(message);
-            }
+    private static void require(boolean isValid, String message) throws CommandFailedException {
+        if (!isValid) {
+            throw CommandFailedException.usage(message);
+        }
+    }
+
+    /** Returns once all workers have confirmed the change. */
+    static AdminApi.DatabaseList change(AdminClient admin, Optional<Integer> database, String durability)
+            throws RequestFailedException {
+        var update = new AdminApi.DurabilityUpdate(database, durability.toLowerCase(Locale.ROOT));
+        return admin.post("/admin/durability", update, AdminApi.DatabaseList.class);
+    }
+
+    @Command(name = "durability", description = "Shows or sets whether the replies of a database wait for the disk.")
+    static final class SetDurability extends AdminCommand {
+        private static final SettingType VALUES =
+                SettingType.choice("durable", "relaxed", AdminApi.DurabilityUpdate.DEFAULT);
+
+        @Parameters(
+                index = "0",
+                paramLabel = "DATABASE",
+                converter = DatabaseOption.Parser.class,
+                description = "Its number, from 0 to 255.")
+        private int database;
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "VALUE",
+                description = "durable, relaxed, or default for the cluster's DURABILITY.")
+        private @Nullable String value;
+
+        @Override
+        protected void run(AdminClient admin) throws RequestFailedException, CommandFailedException {
+            require(
+                    value == null || VALUES.accepts(value),
+                    "VALUE must be durable, relaxed or default; not '" + value + "'.");
+            AdminApi.DatabaseList list = value == null
+                    ? admin.get(ROUTE, AdminApi.DatabaseList.class)
+                    : change(admin, Optional.of(database), value);
+            String durability = list.databases().stream()
+                    .filter(each -> each.database() == database)
+                    .findFirst()
+                    .flatMap(AdminApi.Database::durability)
+                    .or(list::defaultDurability)
+                    .orElse(DURABLE);
+            out.print(
+                    "Database " + database + " is " + durability
+                            + (durability.equals(DURABLE)
+                                    ? ": its replies wait for the disk."
+                                    : ": its replies do not wait for the disk, so a power failure may lose its last second."),
+                    new AdminApi.DurabilityUpdate(Optional.of(database), durability));
         }
     }
 

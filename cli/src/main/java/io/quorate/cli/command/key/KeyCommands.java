@@ -18,12 +18,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code get} and {@code keys} commands. */
@@ -60,7 +62,7 @@ public final class KeyCommands {
 
         private void print(ReadResult.Found found) throws CommandFailedException {
             Bytes bytes = found.value().bytes();
-            if (file == null && (out.isJson() || bytes.asUtf8().isPresent())) {
+            if (file == null && (out.isJson() || bytes.isUtf8())) {
                 out.print(bytes.asUtf8().orElse(""), json(found));
                 return;
             }
@@ -123,7 +125,12 @@ public final class KeyCommands {
             Optional<String> cursor = Optional.empty();
             do {
                 JsonNode page = page(client, prefix, cursor);
-                page.path(worker == null ? "items" : "keys").forEach(this::print);
+                // One write for the page, because a system call for each key would take longer than the listing.
+                page.path(worker == null ? "items" : "keys")
+                        .valueStream()
+                        .map(this::line)
+                        .gather(Gatherers.windowFixed(PAGE))
+                        .forEach(lines -> out.line(String.join(System.lineSeparator(), lines)));
                 page.path("hint")
                         .stringValueOpt()
                         .map(RequestFailedException::withOption)
@@ -133,12 +140,15 @@ public final class KeyCommands {
         }
 
         /** In text, only a terminal receives the summary of a collection, because scripts expect only keys. */
-        private void print(JsonNode listed) {
+        private String line(JsonNode listed) {
             JsonNode summary = listed.path("collection");
             JsonNode key = key(listed);
+            if (!out.isJson()) {
+                return shown(key) + (summary.isObject() && Terminal.isStdout() ? "\t" + summary : "");
+            }
             Map<String, Object> json = new LinkedHashMap<>(Map.of("key", key));
             summary.asOptional().ifPresent(present -> json.put("collection", present));
-            out.print(shown(key) + (summary.isObject() && Terminal.isStdout() ? "\t" + summary : ""), json);
+            return JsonMapper.shared().writeValueAsString(json);
         }
 
         /**

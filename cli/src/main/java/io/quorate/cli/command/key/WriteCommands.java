@@ -62,8 +62,9 @@ public final class WriteCommands {
 
     private static String written(Applied applied) {
         Copies copies = applied.copies().orElse(NOT_REPORTED);
-        return "revision " + applied.revision() + ", on " + copies.acks() + " of " + copies.replicas()
-                + " replicas (quorum " + copies.quorum() + ")";
+        return "revision " + applied.revision()
+                + (copies.acks() < copies.quorum() ? ", relaxed, so far synced on " : ", on ") + copies.acks() + " of "
+                + copies.replicas() + " replicas (quorum " + copies.quorum() + ")";
     }
 
     private static Map<String, Object> json(String key, Applied applied) {
@@ -78,7 +79,7 @@ public final class WriteCommands {
     }
 
     /** {@code quorate put}. */
-    @CommandLine.Command(name = "put", description = "Writes a key; returns when the write quorum has it on disk.")
+    @CommandLine.Command(name = "put", description = "Writes a key; returns when the write quorum has it.")
     public static final class Put extends WriteCommand {
         @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value, as text.")
         private @Nullable String value;
@@ -172,9 +173,7 @@ public final class WriteCommands {
     }
 
     /** {@code quorate del}. */
-    @CommandLine.Command(
-            name = "del",
-            description = "Deletes a key; returns when the write quorum has the deletion on disk.")
+    @CommandLine.Command(name = "del", description = "Deletes a key; returns when the write quorum has the deletion.")
     public static final class Del extends WriteCommand {
         @Override
         void run(QuorateClient client) throws RequestFailedException {

@@ -9,6 +9,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.RedisPorts;
 import io.quorate.node.config.Role;
 import io.quorate.node.jvm.IdleMemory;
+import io.quorate.node.training.WarmUp;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.StartupException;
 import java.time.Duration;
@@ -43,6 +44,7 @@ final class Foreground {
             if (config.role() == Role.NODE && node.awaitReady(READY_NOTICE, unmet -> printWaiting(unmet, output))) {
                 lifecycle.ready();
                 output.event("ready", "ready");
+                WarmUp.start();
             }
             IdleMemory.start();
             failure.join();

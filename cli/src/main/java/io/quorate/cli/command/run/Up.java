@@ -6,9 +6,7 @@ import io.quorate.cli.command.ShutdownHook;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.ClusterPlan;
 import io.quorate.node.cluster.ClusterRequest;
-import io.quorate.node.cluster.NodeTraining;
 import io.quorate.node.cluster.RunningCluster;
-import io.quorate.node.cluster.TrainingLoad;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.MemoryBudget;
 import io.quorate.node.config.NodeConfig;
@@ -20,6 +18,8 @@ import io.quorate.node.directory.Occupant;
 import io.quorate.node.jvm.IdleMemory;
 import io.quorate.node.jvm.RequestClasses;
 import io.quorate.node.logging.LogSetup;
+import io.quorate.node.training.NodeTraining;
+import io.quorate.node.training.TrainingLoad;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.resp.discovery.ServerMode;
@@ -111,7 +111,7 @@ public final class Up extends PrintingCommand implements RunningCluster.Events {
             warnIfLowMemory(cluster.plan().workers(), settings);
             if (trainingSeconds != null) {
                 // Puts them into the AOT cache.
-                RequestClasses.initialize();
+                RequestClasses.initialize(Runnable::run);
             }
             cluster.start();
             printAddresses(data.directory(), cluster);

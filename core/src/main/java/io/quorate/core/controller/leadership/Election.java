@@ -4,6 +4,7 @@ import io.quorate.core.cluster.Configuration;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
 import io.quorate.core.controller.state.ClusterState;
 import io.quorate.core.controller.state.ControllerRules;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -33,6 +35,9 @@ public final class Election {
 
     /** How long a complete fence without a candidate waits for more replies. */
     private static final long CANDIDATE_WAIT_MILLIS = 500;
+
+    /** How long a restarted member needs to catch up, and how long its reply waits for the members that have not failed. */
+    private static final long RESTART_MILLIS = 3_000;
 
     private static final long PREFERRED_LEADER_WAIT_MILLIS = 100;
 
@@ -69,6 +74,14 @@ public final class Election {
         }
         long since = tracker.fencedSinceNanos.orElse(now.monotonicNanos());
         tracker.fencedSinceNanos = Optional.of(since);
+        if (hasRestartedMember(partition, tracker, eligible.keySet())) {
+            if (awaitsOtherMembers(partition, tracker) && !now.hasElapsed(since, RESTART_MILLIS)) {
+                return;
+            }
+            tracker.fenced.entrySet().stream()
+                    .filter(reply -> workers.alive(reply.getKey()))
+                    .forEach(reply -> eligible.put(reply.getKey(), reply.getValue()));
+        }
         LogPosition greatest =
                 eligible.values().stream().max(LogPosition::compareTo).orElseThrow();
         List<Member> upToDate = eligible.keySet().stream()
@@ -84,6 +97,28 @@ public final class Election {
                     .ifPresent(next -> batch.startTerm(
                             partition, 0, next, "no member of the new configuration has the latest log"));
         }
+    }
+
+    /** Whether these replies may all lack a relaxed write because of one power failure. A leader that still runs has every one. */
+    private boolean hasRestartedMember(PartitionState partition, PartitionTracker tracker, Set<Member> replied) {
+        if (!rules.distrustsRestartedMember(state) || partition.retained().isEmpty()) {
+            return false;
+        }
+        ElectedLeader last = partition.retained().getLast().elected();
+        if (replied.contains(last.leader())) {
+            return !workers.isCurrentIncarnation(last);
+        }
+        long recentNanos = tracker.termSinceNanos - RESTART_MILLIS * Now.NANOS_PER_MILLI;
+        return replied.stream()
+                .anyMatch(member -> workers.is(member.worker(), worker -> worker.hasRestartedAfter(recentNanos)));
+    }
+
+    /** That includes the members from which a new controller has had no heartbeat yet. */
+    private boolean awaitsOtherMembers(PartitionState partition, PartitionTracker tracker) {
+        return partition.fenceTargets().stream()
+                .filter(member -> !tracker.fenced.containsKey(member) && !workers.lost(member))
+                .anyMatch(member ->
+                        !workers.is(member.worker(), worker -> worker.condition == WorkerTracker.Condition.SUSPECTED));
     }
 
     /** A successor of the only voter would have to return too, before that node could lead again. */
@@ -112,7 +147,7 @@ public final class Election {
 
         boolean enough = rules.fenceIsComplete(partition, tracker.fenced.keySet(), workers::lost);
         return enough && (!awaitsSuitableLeader || hasSuitableCandidate(partition, tracker))
-                ? tracker.fenced
+                ? new TreeMap<>(tracker.fenced)
                 : new TreeMap<>();
     }
 

@@ -219,6 +219,11 @@ public final class WorkerTracker {
                 : "no heartbeat for " + millis + " ms";
     }
 
+    /** Whether the worker's process has been registered after that time, as far as this controller knows. */
+    public boolean hasRestartedAfter(long nanos) {
+        return registeredNanos.filter(then -> then - nanos > 0).isPresent();
+    }
+
     /** Whether refused connections may date from before this incarnation started. */
     boolean inStartupGracePeriod(Now now) {
         return registeredNanos

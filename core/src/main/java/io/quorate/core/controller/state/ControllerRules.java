@@ -36,6 +36,14 @@ public interface ControllerRules {
                         .allMatch(each -> count(each, replied) >= each.fenceQuorum());
     }
 
+    /**
+     * Whether the reply of a member that has just restarted needs those of the other members. It may have lost power, and with
+     * it entries on which relaxed replies depend. TLA+ action {@code ElectCarefully}.
+     */
+    default boolean distrustsRestartedMember(ClusterState state) {
+        return state.redisConfig().hasRelaxed();
+    }
+
     /** Whether a disk that starts with this watermark is stale. TLA+ action {@code Register}. */
     default boolean isStaleDisk(Watermark started, Watermark reported) {
         return started.isBehind(reported);

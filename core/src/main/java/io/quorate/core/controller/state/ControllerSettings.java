@@ -73,7 +73,7 @@ public record ControllerSettings(
                 .toList();
     }
 
-    private static Optional<String> superseded(String name, String argument, Optional<Integer> given, int stored) {
+    static <T> Optional<String> superseded(String name, String argument, Optional<T> given, T stored) {
         return difference(name, given, stored)
                 .map(line -> line + ", whose value applies: unset it, or change the cluster with \"quorate config set "
                         + argument + " " + given.orElseThrow() + "\"");

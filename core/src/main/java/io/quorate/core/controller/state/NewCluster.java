@@ -2,6 +2,8 @@ package io.quorate.core.controller.state;
 
 import io.quorate.api.Partitioner;
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.cluster.Durability;
+import io.quorate.core.cluster.RedisConfig;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -9,8 +11,9 @@ import java.util.UUID;
  * The cluster that a controller creates if its metadata log has none.
  *
  * @param predecessor a cluster whose data this one replaces, and whose partitioning, access rules and Redis settings it keeps
+ * @param durability the setting DURABILITY of a separate controller
  */
-public record NewCluster(UUID id, Optional<ClusterState> predecessor) {
+public record NewCluster(UUID id, Optional<ClusterState> predecessor, Optional<Durability> durability) {
     /** Adds the records that create it, at this feature level. */
     public void propose(ControllerSettings settings, int level, MetadataBatch batch) {
         batch.add(new MetadataRecord.ClusterCreated(id, initialSettings(settings)));
@@ -20,10 +23,23 @@ public record NewCluster(UUID id, Optional<ClusterState> predecessor) {
             batch.add(new MetadataRecord.GrowthChanged(Growth.initial(
                     settings.replicas().isEmpty(), settings.writeQuorum().isEmpty())));
         }
+        durability
+                .filter(given -> given == Durability.RELAXED)
+                .map(RedisConfig.NONE::withDefaultDurability)
+                .ifPresent(config -> batch.add(new MetadataRecord.RedisConfigured(config)));
         predecessor.ifPresent(earlier -> {
             batch.add(new MetadataRecord.RedisConfigured(earlier.redisConfig()));
             batch.add(new MetadataRecord.AccessChanged(earlier.access().succeeding(AccessRules.NONE)));
         });
+    }
+
+    /** Returns a warning if the cluster already exists, with another default durability. */
+    public Optional<String> superseded(RedisConfig stored) {
+        return ControllerSettings.superseded(
+                "DURABILITY",
+                "durability",
+                durability.map(Durability::label),
+                stored.durability().byDefault().label());
     }
 
     /** A node starts with the least that its settings allow, and the cluster raises that as it grows. */

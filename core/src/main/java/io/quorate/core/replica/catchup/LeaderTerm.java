@@ -20,7 +20,7 @@ public final class LeaderTerm {
     private final Replica replica;
 
     private final Map<Member, Progress> learners = new LinkedHashMap<>();
-    /** What {@link #acknowledged} and {@link #grantedNanos} return, until the next call of either. */
+    /** What {@link #acknowledged}, {@link #written} and {@link #grantedNanos} return, until the next such call. */
     private final long[] scratch;
 
     private List<Progress> peers;
@@ -84,7 +84,8 @@ public final class LeaderTerm {
     }
 
     /** Returns the progress of a member or learner, or null if it is neither. */
-    @Nullable public Progress find(Member member) {
+    @Nullable
+    public Progress find(Member member) {
         for (Progress progress : members) {
             if (progress.member.equals(member)) {
                 return progress;
@@ -122,6 +123,16 @@ public final class LeaderTerm {
         for (int i = 0; i < indexes.length; i++) {
             Progress progress = members.get(i);
             indexes[i] = progress.diskReplaced ? -1 : progress.match;
+        }
+        return indexes;
+    }
+
+    /** Like {@link #acknowledged}, including the entries that are written and not synced. */
+    public long[] written() {
+        long[] indexes = acknowledged();
+        for (int i = 0; i < indexes.length; i++) {
+            Progress progress = members.get(i);
+            indexes[i] = progress.diskReplaced ? -1 : Math.max(indexes[i], progress.written);
         }
         return indexes;
     }

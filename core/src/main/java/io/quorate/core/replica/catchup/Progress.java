@@ -40,6 +40,9 @@ public final class Progress {
      * acknowledgement, and again if the peer may have lost entries; otherwise it never decreases.
      */
     long match = -1;
+    /** Like {@link #match}, for entries that the peer may not have synced. It commits nothing. */
+    public long written = -1;
+
     /** When the match index last increased. */
     private long matchedNanos;
     /** Until when further entries may be held back, if the quorum does not need this peer. */
@@ -54,7 +57,8 @@ public final class Progress {
     public long leaseSentNanos = Rules.NEVER;
 
     /** The transfer in progress; non-null exactly in SNAPSHOT mode. */
-    @Nullable public SnapshotSender snapshot;
+    @Nullable
+    public SnapshotSender snapshot;
     /** Retains log entries for the peer while it receives a snapshot or lags. */
     public Retention.@Nullable Pin pin;
     /** The size to request for the next pin after the last one overflowed; otherwise 0. */

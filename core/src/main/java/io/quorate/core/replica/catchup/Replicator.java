@@ -212,6 +212,7 @@ public final class Replicator implements LeaderComponent {
             return;
         }
         progress.probeFrom(hint + 1);
+        progress.written = Math.min(progress.written, hint);
         if (hint < progress.match) {
             progress.match = -1;
             progress.applied = Math.min(progress.applied, hint);
@@ -290,8 +291,10 @@ public final class Replicator implements LeaderComponent {
 
     /** Schedules an empty append that carries the commit index, in case no further entry does. */
     public void commitAdvanced() {
-        commitUpdateAtNanos = context.nanos() + context.settings.commitUpdateDelayNanos();
-        context.wakeBy(commitUpdateAtNanos);
+        if (!term.peers().isEmpty()) {
+            commitUpdateAtNanos = context.nanos() + context.settings.commitUpdateDelayNanos();
+            context.wakeBy(commitUpdateAtNanos);
+        }
     }
 
     /** Probes for unacknowledged messages, which may have been lost with the previous connection. */

@@ -3,11 +3,14 @@ package io.quorate.core.replica.context;
 import io.quorate.api.Partitioning;
 import io.quorate.core.backup.RoundId;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.Durabilities;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SteadyClock;
+import io.quorate.core.key.Database;
 import io.quorate.core.pacing.Pressure;
 import io.quorate.core.port.SearchEngine;
 import io.quorate.core.redis.CommandEngine;
@@ -50,9 +53,12 @@ public abstract sealed class WorkerContext permits MutableContext {
     boolean isRegistered;
     Pressure pressure = Pressure.LIGHT;
 
-    @Nullable Map<Integer, LogPosition> backedUp;
+    @Nullable
+    Map<Integer, LogPosition> backedUp;
 
     private RoundId round = RoundId.NONE;
+    private Durabilities durability = Durabilities.NONE;
+    private final BitSet relaxedPartitions = new BitSet();
     private long lastLoad;
     private long lastTransfer;
 
@@ -98,6 +104,19 @@ public abstract sealed class WorkerContext permits MutableContext {
 
     public RedisEnvironment redis() {
         return redis;
+    }
+
+    /** Whether the partition has keys of a relaxed database. */
+    public boolean hasRelaxed(int partition) {
+        RedisConfig latest = redis.config();
+        if (!latest.durability().equals(durability) && partitioning.isPresent()) {
+            durability = latest.durability();
+            relaxedPartitions.clear();
+            Database.ALL.stream()
+                    .filter(database -> latest.isRelaxed(database) && !database.isSharded())
+                    .forEach(database -> relaxedPartitions.set(database.partition(partitioning.get())));
+        }
+        return relaxedPartitions.get(partition) || latest.isRelaxed(Database.SHARDED);
     }
 
     public Optional<SearchEngine> search() {

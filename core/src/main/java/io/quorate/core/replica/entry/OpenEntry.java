@@ -23,11 +23,10 @@ import io.quorate.core.replica.state.ReplicaLog;
 import io.quorate.core.replica.table.EntrySizes;
 import io.quorate.core.replica.table.Lookup;
 import io.quorate.core.replica.table.UncommittedTail;
+import io.quorate.core.wire.EntryCodecV1;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -41,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * revision. So the pages of a busy queue are logged once for each entry, not for each command.
  */
 public final class OpenEntry {
-    static final int MAX_CHANGES = 1_024;
+    static final int MAX_CHANGES = 2_048;
 
     public static final int MAX_BYTES = 1 << 20;
 
@@ -53,11 +52,8 @@ public final class OpenEntry {
     public final List<Change> changes = new ArrayList<>();
     private int bytes;
 
-    /** The positions in the open entry of the changes to keys, pages and rows that later ones may replace. */
-    private Map<Bytes, Integer> replaceableKeys = new HashMap<>();
-
-    private Map<Bytes, Integer> replaceablePages = new HashMap<>();
-    private Map<Bytes, Integer> replaceableRows = new HashMap<>();
+    /** A client may have learned the revision of the keys that are changed before this position. */
+    private int revealed;
 
     /** The absent keys whose watches have the revision of the open entry, and so would miss a change in it. */
     private Set<Bytes> watched = new HashSet<>();
@@ -88,7 +84,7 @@ public final class OpenEntry {
                 index <= log.last().index();
                 index++) {
             Entry entry = log.entryAt(index);
-            entry.changes().forEach(change -> tail.add(entry.index(), change));
+            entry.changes().forEach(change -> tail.add(entry.index(), UncommittedTail.FINAL, change));
             mayHavePages |= entry.changes().stream().anyMatch(Change.PutPage.class::isInstance);
         }
         mayHavePages |= replica.table.hasAppliedPages() || context.redis().storesPages(replica.partition);
@@ -111,15 +107,20 @@ public final class OpenEntry {
 
     /** Looks a key up in memory, including the uncommitted entries and the open one. */
     public Lookup lookup(Space space, Bytes key) {
+        return lookup(space, key, space.isClientData());
+    }
+
+    /** @param caches whether the record is worth keeping decoded */
+    public Lookup lookup(Space space, Bytes key, boolean caches) {
         Lookup uncommitted = context.rules.enforces(Rule.CONDITIONS_SEE_UNCOMMITTED)
                 ? tail.lookup(space, key)
                 : Lookup.NotInMemory.NOT_IN_MEMORY;
-        return uncommitted instanceof Lookup.NotInMemory ? replica.table.lookup(space, key) : uncommitted;
+        return uncommitted instanceof Lookup.NotInMemory ? replica.table.lookup(space, key, caches) : uncommitted;
     }
 
     /** Whether the key's latest version is in an uncommitted entry or in the open one. */
     public boolean isUncommitted(Space space, Bytes key) {
-        return !(tail.lookup(space, key) instanceof Lookup.NotInMemory);
+        return tail.isUncommitted(space, key);
     }
 
     /** Whether the open entry changes the key, or cannot take a change of it for another reason. */
@@ -131,12 +132,12 @@ public final class OpenEntry {
 
     /** Whether a collection's change to the key can go into the open entry. */
     public boolean canMerge(Bytes key) {
-        return !changes(Space.KEYS, key) || replaceableKeys.containsKey(key);
+        return !changes(Space.KEYS, key) || tail.position(index(), Space.KEYS, key) >= revealed;
     }
 
     /** Keeps the versions in the open entry, because a client learns their revision. */
     public void revealRevisions() {
-        replaceableKeys.clear();
+        revealed = changes.size();
     }
 
     /** Whether a key may own pages. A write must then read the record that it replaces, so that it can drop them. */
@@ -159,15 +160,14 @@ public final class OpenEntry {
 
     /** Adds the change to a collection's key, for which {@link #canMerge} must hold. */
     public void merge(Bytes key, Change change) {
-        merge(replaceableKeys, key, change);
+        merge(tail.position(index(), Space.KEYS, key), change);
     }
 
     /** @param content empty to remove the page, or all pages if the key is an ID */
     public void mergePage(Bytes key, Bytes content) {
         mayHavePages = true;
         merge(
-                replaceablePages,
-                key,
+                tail.position(index(), Space.PAGES, key),
                 content.isEmpty() ? new Change.DeletePage(key) : new Change.PutPage(key, record(content)));
     }
 
@@ -177,10 +177,9 @@ public final class OpenEntry {
      * @param isDecision whether it goes last in any case, so that the entry has its transactions in their serial order
      */
     void mergeRow(Bytes id, Bytes content, boolean isDecision) {
-        if (isDecision) {
-            replaceableRows.remove(id);
-        }
-        merge(replaceableRows, id, new Change.PutSystem(id, record(content)));
+        merge(
+                isDecision ? UncommittedTail.FINAL : tail.position(index(), Space.SYSTEM, id),
+                new Change.PutSystem(id, record(content)));
     }
 
     /** Adds a system record, which the open entry must not have changed yet. */
@@ -192,12 +191,12 @@ public final class OpenEntry {
         return Record.of(Value.raw(content, ""), revision(), logTimeMillis(), Record.NEVER);
     }
 
-    private void merge(Map<Bytes, Integer> positions, Bytes key, Change change) {
-        Integer position = positions.putIfAbsent(key, changes.size());
-        if (position == null) {
-            add(change);
+    /** @param position that of the change which it replaces, if there is one */
+    private void merge(int position, Change change) {
+        if (position == UncommittedTail.FINAL) {
+            add(changes.size(), change);
         } else {
-            tail.add(index(), change);
+            tail.add(index(), position, change);
             bytes += EntrySizes.of(change) - EntrySizes.of(changes.set(position, change));
             added(change);
         }
@@ -336,7 +335,11 @@ public final class OpenEntry {
 
     /** Adds a change; the caller has made room for it. */
     public void add(Change change) {
-        tail.add(index(), change);
+        add(UncommittedTail.FINAL, change);
+    }
+
+    private void add(int position, Change change) {
+        tail.add(index(), position, change);
         if (changes.isEmpty()) {
             logTimeMillis();
             context.touch(replica.partition);
@@ -359,6 +362,7 @@ public final class OpenEntry {
         ReplicaLog log = replica.log;
         Entry entry =
                 new Entry(term, index(), log.last().term(), logTimeMillis, offset, replica.commitIndex(), changes);
+        EntryCodecV1.cacheEncoding(entry);
         log.append(entry, replica.persist(new LogRecord.EntryWritten(replica.partition, entry)));
         closedMillis = logTimeMillis;
         closedOffset = offset;
@@ -366,14 +370,7 @@ public final class OpenEntry {
         if (!watched.isEmpty()) {
             watched = new HashSet<>();
         }
-        replaceableKeys = emptied(replaceableKeys);
-        replaceablePages = emptied(replaceablePages);
-        replaceableRows = emptied(replaceableRows);
+        revealed = 0;
         bytes = 0;
-    }
-
-    /** Clearing a map would take as long as for the largest entry so far. */
-    private static Map<Bytes, Integer> emptied(Map<Bytes, Integer> positions) {
-        return positions.isEmpty() ? positions : new HashMap<>();
     }
 }

@@ -167,6 +167,14 @@ public final class Follower {
         }
     }
 
+    /** TLA+ action {@code AcknowledgeWritten}. */
+    public void acknowledgeWritten() {
+        long index = Math.min(confirmed, replica.writtenIndex());
+        if (index > acknowledged() && replica.termIsDurable()) {
+            reply(new Replication.Written(replica.partition, replica.term(), context.self, index));
+        }
+    }
+
     private void reportBacklog() {
         int percent = backpressure.backlogPercent();
         if (percent > 0 || hasReportedBacklog) {

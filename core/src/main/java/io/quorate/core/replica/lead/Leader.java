@@ -4,6 +4,7 @@ import io.quorate.api.Problem;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.activity.TransactionCounts;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.SystemKeys;
@@ -38,6 +39,7 @@ import io.quorate.core.replica.resource.WorkerResources;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.response.RequestQueue;
 import io.quorate.core.replica.response.Responder;
+import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.replica.state.Replica;
 import io.quorate.core.transaction.KeyUse;
 import io.quorate.core.transaction.TransactionPlan;
@@ -72,7 +74,7 @@ public final class Leader {
     private final LongRequests longRequests;
     private final StagedWrites staged;
     private final ExpirySweeper sweeper;
-    private final RequestQueue barrierQueue;
+    private final RequestQueue awaitingCommit;
     private final List<LeaderComponent> components;
     private final LoadCounter load;
     private final SizeLimits sizes;
@@ -115,8 +117,9 @@ public final class Leader {
                 searches,
                 transactions.coordinator);
         this.backupStream = new BackupStream(replica, context, quorum.lease, staged);
-        String detail = "the new leader of partition " + replica.partition + " could not reach its quorum in time";
-        this.barrierQueue = new RequestQueue(context, replica.responder, replica.term(), detail + Responder.SEE_STATUS);
+        String detail = "the leader of partition " + replica.partition + " could not reach its quorum in time";
+        this.awaitingCommit =
+                new RequestQueue(context, replica.responder, replica.term(), detail + Responder.SEE_STATUS);
         this.components = Stream.of(
                         quorum.components(),
                         pipeline.components(),
@@ -124,7 +127,7 @@ public final class Leader {
                         List.<LeaderComponent>of(staged, longRequests, redis.waiters),
                         readers.components(),
                         List.<LeaderComponent>of(
-                                barrierQueue, sizes, readOnly, copies.snapshots, copies.changes, searches))
+                                awaitingCommit, sizes, readOnly, copies.snapshots, copies.changes, searches))
                 .flatMap(List::stream)
                 .toList();
         quorum.updateLearners(directive.learners());
@@ -156,7 +159,7 @@ public final class Leader {
     /** Handles a client request. The response goes to the replica's {@link Responder}. */
     public void handleRequest(Origin origin, ClientRequest request, long deadlineNanos) {
         if (!isServing) {
-            awaitBarrier(origin, request, deadlineNanos);
+            awaitCommit(barrier, origin, request, deadlineNanos, () -> handleRequest(origin, request, deadlineNanos));
             return;
         }
         if (context.partitioning().isEmpty()) {
@@ -171,6 +174,31 @@ public final class Leader {
             transactions.participant.applyCommits();
         }
         load.add(replica.partition, request);
+        long relaxedIndex = relaxedIndexBefore(request);
+        if (relaxedIndex > 0 && context.rules.enforces(Rule.READ_SEES_RELAXED_WRITES)) {
+            awaitCommit(relaxedIndex, origin, request, deadlineNanos, () -> serve(origin, request, deadlineNanos));
+        } else {
+            serve(origin, request, deadlineNanos);
+        }
+    }
+
+    /** Returns the entry that must be applied before a request that sees only the applied state; 0 if there is none. */
+    private long relaxedIndexBefore(ClientRequest request) {
+        return switch (request) {
+            case ClientRequest.Scan scan ->
+                quorum.relaxed.lastIndex(Database.of(scan.request().prefix()));
+            case ClientRequest.Count count -> quorum.relaxed.lastIndex(count.database());
+            case ClientRequest.Watch(WatchRequest watch) -> quorum.relaxed.lastIndex(Database.of(watch.prefix()));
+            case ClientRequest.Write _,
+                    ClientRequest.Transact _,
+                    ClientRequest.Step _,
+                    ClientRequest.Read _,
+                    ClientRequest.Redis _,
+                    ClientRequest.Feed _ -> 0;
+        };
+    }
+
+    private void serve(Origin origin, ClientRequest request, long deadlineNanos) {
         switch (request) {
             case ClientRequest.Write(WriteRequest write) -> httpWrites.write(origin, write, deadlineNanos, null);
             case ClientRequest.Transact(WriteRequest write) ->
@@ -192,17 +220,17 @@ public final class Leader {
         }
     }
 
-    private void awaitBarrier(Origin origin, ClientRequest request, long deadlineNanos) {
-        if (barrierQueue.size() >= context.settings.maxWaiting()) {
+    private void awaitCommit(long index, Origin origin, ClientRequest request, long deadlineNanos, Runnable then) {
+        if (awaitingCommit.size() >= context.settings.maxWaiting()) {
             String detail = "too many requests are queued in partition " + replica.partition;
             replica.responder.respond(origin, request.rejected(Problem.OVERLOADED, detail));
             return;
         }
-        barrierQueue.add(
+        awaitingCommit.add(
                 origin,
-                barrier,
+                index,
                 deadlineNanos,
-                () -> handleRequest(origin, request, deadlineNanos),
+                then,
                 detail -> replica.responder.respond(origin, request.rejected(Problem.NO_QUORUM, detail)));
         context.wakeBy(deadlineNanos);
     }
@@ -258,6 +286,7 @@ public final class Leader {
     public void advance() {
         long committed = quorum.nextCommitIndex(barrier);
         if (committed == 0) {
+            quorum.relaxed.advance();
             return;
         }
         backupStream.fixPosition(established);
@@ -265,6 +294,10 @@ public final class Leader {
         establishIfReady();
         readers.feeds().polls.advanced();
         pipeline.commits().advanced();
+        quorum.relaxed.advance();
+        if (isServing) {
+            awaitingCommit.resumeUpTo(replica.table.applied().index());
+        }
         readers.reads().advanced();
         readers.watches().polls.advanced();
         quorum.replicator.commitAdvanced();
@@ -280,7 +313,7 @@ public final class Leader {
         if (established && !isServing && replica.transactions().load() && staged.isLoaded()) {
             isServing = true;
             transactions.inherit();
-            barrierQueue.resumeUpTo(barrier);
+            awaitingCommit.resumeUpTo(barrier);
             sweeper.tick();
         }
     }

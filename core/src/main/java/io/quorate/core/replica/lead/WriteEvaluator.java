@@ -33,6 +33,7 @@ import io.quorate.core.replica.lead.pipeline.ReadOnlyDatabases;
 import io.quorate.core.replica.lead.pipeline.Transaction;
 import io.quorate.core.replica.lead.pipeline.WriteLimits;
 import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.quorum.RelaxedReplies;
 import io.quorate.core.replica.quorum.WriteResponder;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.response.OrphanedWrites;
@@ -66,6 +67,8 @@ final class WriteEvaluator {
 
         /** The response if it has not. */
         private Outcome outcome = OrphanedWrites.UNKNOWN;
+
+        private boolean isReplay;
 
         private Attempt(Origin origin, WriteRequest request, long deadlineNanos, @Nullable Transaction transaction) {
             super(leader, origin, deadlineNanos, transaction);
@@ -121,6 +124,7 @@ final class WriteEvaluator {
         /** Ends with an outcome that follows from the log. */
         Next replay(Outcome recorded) {
             outcome = recorded;
+            isReplay = true;
             return new Next.Commit(openEntry.lastAssignedIndex());
         }
 
@@ -128,6 +132,25 @@ final class WriteEvaluator {
         Next confirm(Outcome found) {
             outcome = found;
             return new Next.Confirm(openEntry.lastAssignedIndex());
+        }
+
+        /** The options {@code w} and {@code explain} are about disks, and the response to a retry counts a quorum of them. */
+        @Override
+        protected @Nullable Database onlyDatabase() {
+            if (!leader.worker().hasRelaxed(leader.replica().partition)
+                    || isReplay
+                    || transaction != null
+                    || request.opensSession()
+                    || request.clears()
+                    || request.acks() != WriteRequest.AS_THE_CLUSTER
+                    || request.explain()) {
+                return null;
+            }
+            Database database = Database.of(request.key());
+            return request.commands().stream().allMatch(each -> RelaxedReplies.covers(database, each.key()))
+                            || !rules.enforces(Rule.RELAXED_STAYS_IN_DATABASE)
+                    ? database
+                    : null;
         }
 
         @Override

@@ -1,9 +1,9 @@
 package io.quorate.core.replica.quorum;
 
 import io.quorate.core.replica.context.LeaderComponent;
-import io.quorate.core.replica.state.Replica;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 
 /** Holds what must wait until an entry is committed and applied, and releases it in the order of the log. */
 public final class CommitQueue implements LeaderComponent {
@@ -22,12 +22,13 @@ public final class CommitQueue implements LeaderComponent {
         }
     }
 
-    private final Replica replica;
+    private final LongSupplier reached;
     private final Queue<Waiting> waiting = new PriorityQueue<>();
     private long lastNumber;
 
-    public CommitQueue(Replica replica) {
-        this.replica = replica;
+    /** @param reached returns the applied index, or the one that {@link RelaxedReplies} uses in its place */
+    public CommitQueue(LongSupplier reached) {
+        this.reached = reached;
     }
 
     /** Calls the listener at once if the entry has been applied. */
@@ -40,7 +41,7 @@ public final class CommitQueue implements LeaderComponent {
     }
 
     private boolean isApplied(long index) {
-        return index <= replica.table.applied().index();
+        return index <= reached.getAsLong();
     }
 
     public int size() {

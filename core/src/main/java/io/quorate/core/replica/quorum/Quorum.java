@@ -19,7 +19,8 @@ import java.util.List;
 /**
  * A leader's peers, and what their replies prove. {@link LeaderTerm} tracks them, and {@link Replicator} sends to them.
  * Their replies commit entries, grant the {@link Lease}, and give {@link WriteResponder} further acknowledgments; {@link
- * StallDetector} notices when they stop. {@link WriteThrottle} learns from them that a store is behind.
+ * StallDetector} notices when they stop. {@link WriteThrottle} learns from them that a store is behind. {@link
+ * RelaxedReplies} need not wait for their syncs.
  */
 public final class Quorum {
     /** A learner within this many entries of the end of the log can be promoted. */
@@ -31,6 +32,7 @@ public final class Quorum {
     public final Lease lease;
     public final StallDetector stall;
     public final WriteThrottle throttle;
+    public final RelaxedReplies relaxed;
     private final Replica replica;
     private final WorkerContext context;
     private final WriteTracer tracer;
@@ -48,10 +50,11 @@ public final class Quorum {
         this.lease = new Lease(replica, context, term);
         this.stall = new StallDetector(replica, context, lease);
         this.throttle = new WriteThrottle(context, worker.backpressure());
+        this.relaxed = new RelaxedReplies(replica, context, term);
     }
 
     public List<LeaderComponent> components() {
-        return List.of(throttle, replicator, responder, lease, stall);
+        return List.of(throttle, replicator, responder, lease, stall, relaxed);
     }
 
     public void updateLearners(List<Member> wanted) {
@@ -101,6 +104,10 @@ public final class Quorum {
                     advance.run();
                 }
                 responder.acknowledged();
+            }
+            case Replication.Written written -> {
+                progress.written = Math.max(progress.written, written.index());
+                relaxed.advance();
             }
             case Replication.Backlog backlog ->
                 throttle.reported(progress.member, progress.learner ? 0 : backlog.percent());

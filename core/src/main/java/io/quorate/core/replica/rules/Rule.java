@@ -60,6 +60,14 @@ public enum Rule {
     /** A leader queues a renewed waiter that it does not know, because a failover loses the queues. */
     RENEWAL_QUEUES_WAITER,
 
+    // Relaxed databases
+
+    /** A request that uses a key of another database is answered once it is committed. */
+    RELAXED_STAYS_IN_DATABASE,
+
+    /** What reads the applied state first waits for the entries that relaxed replies have shown. */
+    READ_SEES_RELAXED_WRITES,
+
     // Long requests
 
     /** Other requests neither read nor change the keys of a long write until its last entry is applied. */

@@ -39,6 +39,14 @@ public interface Rules {
         return candidate >= barrier ? candidate : 0;
     }
 
+    /**
+     * The replies of a relaxed database wait for the same quorum as a commit, but not for its syncs. TLA+ action {@code
+     * Release}.
+     */
+    default long released(Configuration configuration, long ownWritten, long[] others, long barrier) {
+        return committed(configuration, ownWritten, others, barrier);
+    }
+
     /** A leader serves clients once its barrier is committed. TLA+ action {@code Establish}. */
     default boolean serves(long commitIndex, long barrier) {
         return commitIndex >= barrier;

@@ -25,6 +25,9 @@ public final class Replica {
         /** An entry was applied. */
         void applied(Entry entry);
 
+        /** More of the log was handed to the operating system. */
+        void written();
+
         /** More of the log, or the term, became durable. */
         void durable();
 
@@ -165,6 +168,11 @@ public final class Replica {
         return sharedLog.persist(record, this);
     }
 
+    /** Notes that a client waits for the disk, even if the partition has a relaxed database. */
+    public void awaitSync() {
+        sharedLog.awaitSync();
+    }
+
     /** Returns whether the durable sequence number has advanced. TLA+ action {@code Sync}. */
     boolean recordDurable(long sequence) {
         boolean advanced = sequence > durableSequence;
@@ -175,6 +183,15 @@ public final class Replica {
 
     void durable() {
         role.durable();
+    }
+
+    void written() {
+        role.written();
+    }
+
+    /** The last index up to which the log survives the end of this process. */
+    public long writtenIndex() {
+        return log.indexUpTo(sharedLog.writtenSequence());
     }
 
     /** Applies everything up to {@code index}, in order. TLA+ action {@code Apply}. */

@@ -74,6 +74,15 @@ public final class ReplicaLog {
         return durableIndex;
     }
 
+    /** The last index up to which everything is durable, or in the shared log's records up to that one. */
+    long indexUpTo(long sequence) {
+        long index = last.index();
+        while (index > durableIndex && sequence(index) > sequence) {
+            index--;
+        }
+        return index;
+    }
+
     public LogPosition durable() {
         return new LogPosition(termAt(durableIndex), durableIndex);
     }

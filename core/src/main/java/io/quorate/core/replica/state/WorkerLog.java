@@ -7,19 +7,26 @@ import io.quorate.core.replica.table.EntrySizes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
-/** The core's view of the shared log: it numbers the records, and tracks which are durable. */
+/** The core's view of the shared log: it numbers the records, and tracks which are written and which are durable. */
 public final class WorkerLog {
     private record PendingRecord(long sequence, long bytes, Replica replica) {}
 
     private final WorkerContext context;
     private final Deque<PendingRecord> pendingRecords = new ArrayDeque<>();
+    /** The replicas with a relaxed database that have records beyond {@link #writtenSequence}. */
+    private final Set<Replica> unwritten = new LinkedHashSet<>();
+
     private long lastSequence;
+    private long writtenSequence;
     private long durableSequence;
     private long writtenBytes;
     private long backlogBytes;
     private long installs;
+    private boolean isSyncAwaited;
 
     public WorkerLog(WorkerContext context, long lastSequence) {
         this.context = context;
@@ -30,18 +37,56 @@ public final class WorkerLog {
     /** Writes the record, and notifies the replica when it is durable. */
     long persist(LogRecord record, Replica replica) {
         long writtenBefore = writtenBytes;
-        long sequence = persist(record);
+        long sequence = append(record);
         long bytes = writtenBytes - writtenBefore;
         pendingRecords.addLast(new PendingRecord(sequence, bytes, replica));
         backlogBytes += bytes;
+        boolean hasRelaxed = context.hasRelaxed(replica.partition);
+        if (hasRelaxed) {
+            unwritten.add(replica);
+        }
+        isSyncAwaited |= !hasRelaxed || !replica.leads(); // only a leader knows what its clients wait for
         return sequence;
     }
 
     public long persist(LogRecord record) {
+        awaitSync();
+        return append(record);
+    }
+
+    void awaitSync() {
+        isSyncAwaited = true;
+    }
+
+    public boolean takeSyncAwaited() {
+        boolean wasAwaited = isSyncAwaited;
+        isSyncAwaited = false;
+        return wasAwaited;
+    }
+
+    private long append(LogRecord record) {
         lastSequence++;
         writtenBytes += EntrySizes.of(record);
         context.emit(new Effect.Persist(lastSequence, record));
         return lastSequence;
+    }
+
+    /** Whether a replica waits to learn that the records up to this one are written. */
+    public boolean awaitsWritten(long sequence) {
+        return sequence > writtenSequence && !unwritten.isEmpty();
+    }
+
+    public void written(long sequence) {
+        writtenSequence = Math.max(writtenSequence, sequence);
+        List<Replica> toNotify = List.copyOf(unwritten);
+        if (writtenSequence == lastSequence) {
+            unwritten.clear();
+        }
+        toNotify.forEach(Replica::written);
+    }
+
+    long writtenSequence() {
+        return writtenSequence;
     }
 
     /** Every replica records the new sequence number before any acts on it. */

@@ -1,12 +1,12 @@
 package io.quorate.core.replica.table;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.key.KeySort;
 import io.quorate.core.replica.rules.Invariants;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +48,6 @@ final class ArenaHashTable {
     private static final int HASH_BITS = Long.SIZE - ADDRESS_BITS;
     private static final int MAX_CHUNKS = (1 << (ADDRESS_BITS - POSITION_BITS)) - 1;
     private static final long ADDRESS_MASK = (1L << ADDRESS_BITS) - 1;
-
-    /** For sorting, a positive number holds some bytes of a key, their count, and the key's index. */
-    private static final int DIGIT_BYTES = 4;
-
-    private static final int LENGTH_BITS = 3;
-    private static final int INDEX_BITS = Long.SIZE - 1 - DIGIT_BYTES * Byte.SIZE - LENGTH_BITS;
-    private static final long INDEX_MASK = (1L << INDEX_BITS) - 1;
-
-    /** Keys that agree in this many bytes are compared instead, because each digit takes a level of recursion. */
-    private static final int MAX_DEPTH_BYTES = 256;
 
     private final long seed;
     private final ChunkPool pool;
@@ -119,7 +109,8 @@ final class ArenaHashTable {
     }
 
     /** The key's state, which a later {@link #put} may overwrite; null if it has none. */
-    @Nullable Bytes get(Bytes key) {
+    @Nullable
+    Bytes get(Bytes key) {
         if (size == 0) {
             return null;
         }
@@ -149,7 +140,7 @@ final class ArenaHashTable {
             }
             // In the order of their addresses, the passes over a common prefix read memory sequentially.
             Arrays.sort(handles);
-            sort(handles, new long[size], 0, size, 0);
+            KeySort.sort(handles, size, this::keyView);
         }
         return handles;
     }
@@ -172,57 +163,8 @@ final class ArenaHashTable {
         }
     }
 
-    /**
-     * Sorts keys that agree in their first {@code depth} bytes by their next digit, and then each group with equal digits.
-     * Sorting numbers reads a key once for each digit, where comparisons would fetch two keys each from memory.
-     */
-    private void sort(long[] handles, long[] scratch, int from, int to, int depth) {
-        for (int index = from; index < to; index++) {
-            scratch[index] = digit(handles[index], depth) << INDEX_BITS | index;
-        }
-        Arrays.sort(scratch, from, to);
-        for (int index = from; index < to; index++) {
-            // The order is applied in place: a handle that has been swapped away is found through the earlier swaps.
-            int source = (int) (scratch[index] & INDEX_MASK);
-            while (source < index) {
-                source = (int) (scratch[source] & INDEX_MASK);
-            }
-            long handle = handles[source];
-            handles[source] = handles[index];
-            handles[index] = handle;
-            scratch[index] = (scratch[index] & ~INDEX_MASK) | source;
-        }
-        for (int start = from, end = from; start < to; start = end) {
-            while (end < to && scratch[end] >>> INDEX_BITS == scratch[start] >>> INDEX_BITS) {
-                end++;
-            }
-            if (end - start > 1 && depth < MAX_DEPTH_BYTES) {
-                sort(handles, scratch, start, end, depth + DIGIT_BYTES);
-            } else if (end - start > 1) {
-                long[] group = Arrays.stream(handles, start, end)
-                        .boxed()
-                        .sorted(Comparator.comparing(this::keyView))
-                        .mapToLong(Long::longValue)
-                        .toArray();
-                System.arraycopy(group, 0, handles, start, group.length);
-            }
-        }
-    }
-
     private Bytes keyView(long handle) {
         return Bytes.wrap(chunkOf(handle), position(handle) + HEADER_BYTES, keyBytes(handle));
-    }
-
-    /** Returns the next bytes of a key, padded with zeros, and then how many it has. A shorter key thus sorts first. */
-    private long digit(long handle, int depth) {
-        byte[] chunk = chunkOf(handle);
-        int start = position(handle) + HEADER_BYTES + depth;
-        int length = Math.min(DIGIT_BYTES, keyBytes(handle) - depth);
-        long digit = 0;
-        for (int index = 0; index < DIGIT_BYTES; index++) {
-            digit = digit << Byte.SIZE | (index < length ? chunk[start + index] & 0xFF : 0);
-        }
-        return digit << LENGTH_BITS | length;
     }
 
     /** Returns the arrays to the pool. The table must not be used afterwards. */

@@ -165,7 +165,8 @@ public final class BlockedClients {
                         && context.rules.enforces(Rule.TIMEOUT_AWAITS_ATTEMPT))) {
             leave(
                     client,
-                    new RedisOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false, now - client.firstSentNanos));
+                    new RedisOutcome.Done(List.of(new Reply.NullArray()), 0, 0, false)
+                            .waited(now - client.firstSentNanos));
         } else if (isAttempting || (client.sentId != 0 && !client.isWoken)) {
             schedule(client, hasTimedOut ? now + RETRY_NANOS : client.timeoutAtNanos);
         } else if (client.sendAtNanos <= now) {
@@ -217,9 +218,7 @@ public final class BlockedClients {
             advance(client);
         } else if (outcome instanceof RedisOutcome.Done done) {
             long waited = client.sentNanos - client.firstSentNanos;
-            end(
-                    client,
-                    new RedisOutcome.Done(done.replies(), done.acks(), done.publishedIndex(), done.isRetry(), waited));
+            end(client, done.waited(waited));
         } else {
             leave(client, outcome);
         }

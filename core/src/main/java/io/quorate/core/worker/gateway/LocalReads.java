@@ -11,6 +11,7 @@ import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.PartitionRoute;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
@@ -73,18 +74,21 @@ public final class LocalReads {
                 .filter(roles -> !isBound
                         || !context.rules.enforces(Rule.READ_AWAITS_INTENTS)
                         || !roles.replica.transactions().mayHide(request.key()))
-                .map(this::view)
+                .map(roles -> view(roles, request.key()))
                 .filter(view -> Freshness.satisfies(request, view.applied().revision(), view.stalenessNanos()))
                 .ifPresentOrElse(view -> lookUp(request, view, response, fallback), fallback);
     }
 
-    private ReadView view(ReplicaRoles roles) {
+    /** The leader's replies do not show whether a relaxed write has been acknowledged, so they bound no staleness. */
+    private ReadView view(ReplicaRoles roles, Bytes key) {
         KeyTable table = roles.replica.table;
         return new ReadView(
                 roles,
                 table.applied(),
                 table.logTimeMillis(),
-                gateway.freshness.stalenessNanos(roles.partition, table.applied()));
+                context.redis().config().isRelaxed(Database.of(key))
+                        ? OptionalLong.empty()
+                        : gateway.freshness.stalenessNanos(roles.partition, table.applied()));
     }
 
     private void lookUp(ReadRequest request, ReadView view, Consumer<ReadOutcome> response, Runnable fallback) {

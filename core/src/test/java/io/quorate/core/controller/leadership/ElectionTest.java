@@ -3,9 +3,12 @@ package io.quorate.core.controller.leadership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Durability;
+import io.quorate.core.cluster.Incarnation;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.Now;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.WorkerAddress;
 import io.quorate.core.controller.liveness.WorkerTracker;
 import io.quorate.core.controller.liveness.Workers;
@@ -77,6 +80,74 @@ class ElectionTest {
         answered(C, 1, 11);
 
         assertThat(leader()).contains(C);
+    }
+
+    @Test
+    void withARelaxedDatabaseARestartedLeaderWaitsForTheOtherMembers() {
+        relax();
+        restart(A);
+        start(ABC);
+        answered(A, 1, 10);
+        answered(C, 1, 10);
+        pass(2_999);
+        assertThat(leader()).isEmpty();
+
+        workers.tracker("w2", now).diskLow = true;
+        answered(B, 1, 11);
+
+        assertThat(leader()).contains(B);
+    }
+
+    @Test
+    void aRestartedLeaderWaitsNeitherForASuspectedMemberNorForLong() {
+        relax();
+        restart(A);
+        start(ABC);
+        answered(A, 1, 10);
+        workers.tracker("w2", now).condition = WorkerTracker.Condition.SUSPECTED;
+        assertThat(leader()).isEmpty();
+        workers.tracker("w3", now).condition = WorkerTracker.Condition.SUSPECTED;
+        assertThat(leader()).contains(A);
+
+        up(C);
+        pass(3_000);
+
+        assertThat(leader()).contains(A);
+    }
+
+    @Test
+    void withoutARelaxedDatabaseARestartedLeaderWaitsForNobody() {
+        restart(A);
+        start(ABC);
+        answered(A, 1, 10);
+
+        assertThat(leader()).contains(A);
+    }
+
+    @Test
+    void aRestartedFollowerDoesNotHelpToOutvoteALeaderThatRuns() {
+        relax();
+        restart(B);
+        tracker.avoidNext(A);
+        start(ABC);
+        answered(B, 1, 10);
+        answered(C, 1, 10);
+        assertThat(leader()).isEmpty();
+
+        answered(A, 1, 11);
+
+        assertThat(leader()).contains(A);
+    }
+
+    private void relax() {
+        apply(new MetadataRecord.RedisConfigured(RedisConfig.NONE.withDefaultDurability(Durability.RELAXED)));
+    }
+
+    private void restart(Member member) {
+        long incarnation = Incarnation.next(1, 0);
+        apply(new WorkerRegistered(new RegisteredWorker(
+                member.worker(), member.disk(), incarnation, new WorkerAddress("http://h:1", "h:2"), "")));
+        workers.tracker(member.worker(), now).restarted(now);
     }
 
     @Test

@@ -11,6 +11,8 @@ import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Security;
 import io.quorate.core.cluster.Configuration;
+import io.quorate.core.cluster.Durabilities;
+import io.quorate.core.cluster.Durability;
 import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.Member;
 import io.quorate.core.cluster.RedisConfig;
@@ -359,7 +361,8 @@ class MetadataCodecTest {
                         .filter(policy -> policy.level() == 7)
                         .sorted(Comparator.comparing(SizeLimit.Policy::label))
                         .map(policy -> new SizeLimit(new Database(1), 200, policy))
-                        .toList());
+                        .toList(),
+                Durabilities.NONE);
         MetadataCommand command = new MetadataCommand(
                 8, List.of(new MetadataRecord.LevelRaised(6), new MetadataRecord.RedisConfigured(config)));
         ClusterState state = new ClusterState();
@@ -384,6 +387,21 @@ class MetadataCodecTest {
         assertThat(command.records().getFirst().level()).isEqualTo(7);
         assertThat(HexFormat.of().formatHex(MetadataCodec.encode(command).toArray()))
                 .isEqualTo("080100080119000000000100c8010181ab29cd");
+        assertThat(MetadataCodec.decodeCommand(MetadataCodec.encode(command))).isEqualTo(command);
+    }
+
+    @Test
+    void durabilitiesAreStoredFromFeatureLevel8() {
+        RedisConfig config = RedisConfig.NONE
+                .withProfile(true)
+                .withDefaultDurability(Durability.RELAXED)
+                .withDurability(new Database(2), Optional.of(Durability.DURABLE))
+                .withDurability(Database.SHARDED, Optional.of(Durability.RELAXED));
+        MetadataCommand command = new MetadataCommand(8, List.of(new MetadataRecord.RedisConfigured(config)));
+
+        assertThat(command.records().getFirst().level()).isEqualTo(8);
+        assertThat(HexFormat.of().formatHex(MetadataCodec.encode(command).toArray()))
+                .isEqualTo("090100080119031001010001010201003f7f3cff");
         assertThat(MetadataCodec.decodeCommand(MetadataCodec.encode(command))).isEqualTo(command);
     }
 

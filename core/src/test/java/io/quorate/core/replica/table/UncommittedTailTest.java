@@ -23,7 +23,7 @@ final class UncommittedTailTest {
     private final UncommittedTail tail = new UncommittedTail();
 
     private Entry add(long index, Change... changes) {
-        List.of(changes).forEach(change -> tail.add(index, change));
+        List.of(changes).forEach(change -> tail.add(index, UncommittedTail.FINAL, change));
         return changing(index, changes);
     }
 
@@ -86,6 +86,23 @@ final class UncommittedTailTest {
         tail.applied(second);
         assertThat(lookup(Space.KEYS, "a")).isEqualTo(UNKNOWN);
         assertThat(lookup(Space.SYSTEM, "x")).isEqualTo(UNKNOWN);
+    }
+
+    @Test
+    void anAppliedVersionIsNotUncommittedAndLeavesWithItsGeneration() {
+        Entry first = add(1, put("a", "1"));
+        Entry second = add(2, put("b", "1"));
+        Entry third = add(3, put("c", "1"));
+        tail.applied(first);
+        tail.applied(second);
+        assertThat(Stream.of("a", "b", "c").map(key -> tail.isUncommitted(Space.KEYS, key(key))))
+                .containsExactly(false, false, true);
+
+        // The log never catches up with the leader.
+        add(4, put("d", "1"));
+        tail.applied(third);
+        assertThat(Stream.of("a", "b", "c").map(key -> lookup(Space.KEYS, key))).containsOnly(UNKNOWN);
+        assertThat(tail.isUncommitted(Space.KEYS, key("d"))).isTrue();
     }
 
     @Test

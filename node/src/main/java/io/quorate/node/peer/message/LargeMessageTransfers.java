@@ -196,8 +196,7 @@ public final class LargeMessageTransfers {
                 .map(each ->
                         Reply.memoryBytes(each) > MIN_BYTES / done.replies().size() ? error : each)
                 .toList();
-        return new ClientReply.Executed(
-                new RedisOutcome.Done(replies, done.acks(), done.publishedIndex(), done.isRetry()));
+        return new ClientReply.Executed(done.with(replies));
     }
 
     /** @param atGateway whether the packet arrived on this worker's outgoing connection */

@@ -30,6 +30,7 @@ public final class ControllerMeters {
     private final MultiGauge degraded;
     private final MultiGauge databaseBytes;
     private final MultiGauge databaseLimits;
+    private final MultiGauge relaxed;
     private Optional<ControllerMetrics> latest = Optional.empty();
 
     public ControllerMeters(MeterRegistry registry) {
@@ -42,6 +43,9 @@ public final class ControllerMeters {
                 .register(registry);
         this.databaseLimits = MultiGauge.builder("quorate.redis.database.limit.bytes")
                 .description("Size limit of each Redis database that has one.")
+                .register(registry);
+        this.relaxed = MultiGauge.builder("quorate.database.relaxed")
+                .description("1 for each relaxed database; the others are durable.")
                 .register(registry);
         gauge("quorate.controller.active", "1 if this controller is the active one.", _ -> 1);
     }
@@ -56,6 +60,9 @@ public final class ControllerMeters {
                         Tags.of("worker", worker.worker(), "cause", worker.diskIsSlow() ? "disk" : "network"), 1))
                 .toList());
         updateDatabases(metrics.map(ControllerMetrics::databases).orElse(List.of()));
+        relaxed.register(metrics.map(ControllerMetrics::relaxed).orElse(List.of()).stream()
+                .map(number -> MultiGauge.Row.of(Tags.of("database", number.toString()), 1))
+                .toList());
         if (metrics.isEmpty()) {
             clusterMeters.forEach(registry::remove);
             clusterMeters.clear();

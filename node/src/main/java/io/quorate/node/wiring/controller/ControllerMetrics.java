@@ -17,6 +17,7 @@ public record ControllerMetrics(
         BackupService.Status backup,
         List<ControllerService.WorkerView> workers,
         List<AdminApi.Database> databases,
+        List<Integer> relaxed,
         Survival survival) {
 
     /** Returns empty on a standby. Must be called on the controller's event loop. */
@@ -35,6 +36,7 @@ public record ControllerMetrics(
                 backups.status(),
                 controller.workers(),
                 databases,
+                controller.redisConfig().relaxedNumbers(),
                 controller.survival(view).orElseThrow()));
     }
 }

@@ -95,7 +95,8 @@ public final class ControllerNode implements Supervisor.Instance {
                         new AdminPassword(password.get(), config.security().requiresAuth()))
                 : Optional.empty();
         DataDirectory directory = options.node().directory();
-        NewCluster newCluster = new NewCluster(UUID.randomUUID(), Predecessor.read(directory));
+        NewCluster newCluster = new NewCluster(
+                UUID.randomUUID(), Predecessor.read(directory), options.config().durability());
         this.lock = directory.lockForOneRole();
         this.secure = openSecureLinks();
         this.metadata = new ControllerLog(options);

@@ -195,12 +195,16 @@ public record WorkerMeters<T>(Telemetry telemetry, Supplier<Optional<T>> source)
                 StoreStats::bytesRead);
         meters.gauge(
                 "quorate.store.cache.bytes",
-                "Memory of the record cache. It grows with the data of the replicas that are read.",
+                "Memory of the record cache. It grows with the data of the replicas that lead or are read.",
                 store -> store.cache().bytes());
         meters.gauge(
                 "quorate.store.cache.limit.bytes",
-                "Size at which the record cache evicts.",
+                "Size at which the record cache evicts. It follows the spare memory.",
                 store -> store.cache().limitBytes());
+        meters.counter(
+                "quorate.store.cache.reads",
+                "Reads of single keys and pages that have reached the record cache.",
+                store -> store.cache().reads().orElseThrow());
         meters.counter(
                 "quorate.store.cache.misses",
                 "Reads of single keys and pages that the record cache could not answer.",

@@ -72,7 +72,7 @@ public final class StoreExecutor {
     private final ExecutorService readers;
     private final ExecutorService scanner;
     private final Map<Long, OpenSource> sources = new HashMap<>();
-    private final Map<Integer, SnapshotSink> sinks = new HashMap<>();
+    private final Map<Integer, SnapshotSink> sinks = new ConcurrentHashMap<>();
     private final Set<Integer> corrupted = ConcurrentHashMap.newKeySet();
     private final Scrubber scrubber;
     private volatile Pressure pressure = Pressure.HEAVY;
@@ -282,6 +282,11 @@ public final class StoreExecutor {
             long estimate = open.source.estimatedBytes();
             core.post(running -> running.chunkRead(partition, transfer, chunk, last, estimate, clock.now()));
         }
+    }
+
+    /** Takes the snapshot that the next {@link Effect.InstallSnapshot} of the partition installs. */
+    public void staged(int partition, SnapshotSink sink) {
+        sinks.put(partition, sink);
     }
 
     private void stage(Effect.StageChunk stage) {

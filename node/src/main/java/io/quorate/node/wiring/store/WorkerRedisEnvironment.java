@@ -5,6 +5,7 @@ import io.quorate.api.Limits;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
 import io.quorate.core.cluster.ClusterMap;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Numbering;
@@ -54,10 +55,12 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
         this.snapshots = snapshots;
         this.maxMessageBytes = maxMessageBytes;
         this.config = config;
-        this.serverCalls = new ServerCalls(shared.subscriptions().counts, map, Release.SOFTWARE.version());
+        this.serverCalls =
+                new ServerCalls(shared.subscriptions().counts, map, config::current, Release.SOFTWARE.version());
         this.shared = shared;
         this.store = store;
         this.access = access;
+        shared.keyspace().cache = store::cacheUsage;
     }
 
     @Override
@@ -96,6 +99,12 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     @Override
     public boolean isLoading() {
         return access.gate().isLoading();
+    }
+
+    /** Redis's files are moved aside after their load, so it is durable in every database. */
+    @Override
+    public RedisConfig config() {
+        return isLoading() ? RedisConfig.NONE : config.current();
     }
 
     @Override

@@ -132,7 +132,6 @@ final class ClientServers {
                 ports.first().orElse(0),
                 options.common().requestTimeoutMillis(),
                 behavior.timeoutMillis(),
-                behavior.commitDelayMillis(),
                 options.config().maxValueBytes(),
                 behavior.isStrictMultikey(),
                 service::redisConfig,

@@ -265,7 +265,8 @@ record LocalWorkerService(
         return observer.recent();
     }
 
-    RedisConfig redisConfig() {
+    @Override
+    public RedisConfig redisConfig() {
         return health.redis.current();
     }
 

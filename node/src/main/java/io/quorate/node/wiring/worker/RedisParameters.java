@@ -1,6 +1,8 @@
 package io.quorate.node.wiring.worker;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.cluster.Durability;
+import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
@@ -25,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the parameters of Redis that the cluster stores: the default limit at the active controller, and the keyspace
+ * Changes the parameters of Redis that the cluster stores: the default limit and durability at the active controller, and the keyspace
  * notifications in the partitions. Confined to the worker's event loop.
  */
 final class RedisParameters implements ServerOptions.DefaultLimit {
@@ -67,18 +69,25 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
     @Override
     public void change(
             Optional<Long> maxBytes, Optional<SizeLimit.Policy> policy, Consumer<Optional<String>> callback) {
+        change(new Parameters(maxBytes, policy, Optional.empty(), Optional.empty()), callback);
+    }
+
+    private void change(Parameters wanted, Consumer<Optional<String>> callback) {
         List<String> addresses = controllers.get();
         if (addresses.isEmpty()) {
             callback.accept(Optional.of(UNREACHABLE));
             return;
         }
-        String body = AdminJson.write(new AdminApi.DefaultLimitUpdate(maxBytes, policy.map(SizeLimit.Policy::label)));
+        String body = AdminJson.write(new AdminApi.DefaultLimitUpdate(
+                wanted.maxBytes(),
+                wanted.policy().map(SizeLimit.Policy::label),
+                wanted.durability().map(Durability::label)));
         post(addresses.getFirst(), "/default-limit", body, problem -> {
             if (problem.isPresent()) {
                 callback.accept(problem);
             } else {
                 sendHeartbeat.run();
-                awaitLimit(new Parameters(maxBytes, policy, Optional.empty()), MAX_POLLS, callback);
+                awaitLimit(wanted, MAX_POLLS, callback);
             }
         });
     }
@@ -105,7 +114,10 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
 
     private void awaitLimit(Parameters wanted, int polls, Consumer<Optional<String>> callback) {
         var config = health.redis.current();
-        if (polls == 0 || config.equals(config.withDefaultLimit(wanted.maxBytes(), wanted.policy()))) {
+        if (polls == 0
+                || config.equals(config.withDefaultLimit(wanted.maxBytes(), wanted.policy())
+                        .withDefaultDurability(
+                                wanted.durability().orElse(config.durability().byDefault())))) {
             callback.accept(Optional.empty());
         } else {
             vertx.setTimer(POLL_MILLIS, _ -> awaitLimit(wanted, polls - 1, callback));
@@ -114,12 +126,13 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
 
     /** Makes a change on behalf of the node, and completes with all current values. After a failure, it may be repeated. */
     void apply(Parameters change, CompletableFuture<Optional<Parameters>> result) {
-        if (change.maxBytes().isEmpty() && change.policy().isEmpty()) {
+        if (change.maxBytes().isEmpty()
+                && change.policy().isEmpty()
+                && change.durability().isEmpty()) {
             changeNotifications(change.eventFlags(), result);
         } else {
             change(
-                    change.maxBytes(),
-                    change.policy(),
+                    change,
                     problem -> problem.ifPresentOrElse(
                             text -> result.completeExceptionally(new IOException(text)),
                             () -> changeNotifications(change.eventFlags(), result)));
@@ -128,9 +141,12 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
 
     private void changeNotifications(Optional<String> flags, CompletableFuture<Optional<Parameters>> result) {
         Consumer<String> complete = current -> {
-            SizeLimit limit = health.redis.current().defaultLimit();
-            result.complete(Optional.of(
-                    new Parameters(Optional.of(limit.maxBytes()), Optional.of(limit.policy()), Optional.of(current))));
+            RedisConfig config = health.redis.current();
+            result.complete(Optional.of(new Parameters(
+                    Optional.of(config.defaultLimit().maxBytes()),
+                    Optional.of(config.defaultLimit().policy()),
+                    Optional.of(current),
+                    Optional.of(config.durability().byDefault()))));
         };
         int partitions = loop.core.map().partitions();
         if (partitions == 0) {

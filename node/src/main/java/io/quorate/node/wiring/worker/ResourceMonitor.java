@@ -207,6 +207,7 @@ final class ResourceMonitor {
             checksSinceCount = 0;
             totals = loop.core.memory.limit(options.memory().tableBytes());
             loop.core.memory.evict(totals.tableBytes() - options.memory().cacheBytes());
+            loop.core.memory.forEachLed(disk.store::expectReads);
             writtenBytes = loop.core.writtenBytes();
             if (System.nanoTime() - discardNanos > UNUSED_MEMORY_NANOS) {
                 discardNanos = System.nanoTime();

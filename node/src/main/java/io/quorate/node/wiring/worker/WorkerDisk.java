@@ -9,6 +9,7 @@ import io.quorate.core.port.KeyValueStore;
 import io.quorate.core.replica.state.Recovery;
 import io.quorate.core.wire.LogRecordCodecV1;
 import io.quorate.node.directory.DataDirectory;
+import io.quorate.node.jvm.SpareMemory;
 import io.quorate.node.wiring.SettingsCopy;
 import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.files.Closing;
@@ -33,7 +34,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -49,9 +49,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class WorkerDisk {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDisk.class);
-
-    /** The replay of the log and the catching up come first. */
-    private static final Duration PREWARM_DELAY = Duration.ofSeconds(5);
 
     private static final int MAX_ATTEMPTS = 2;
 
@@ -240,10 +237,11 @@ public final class WorkerDisk {
         return switch (options.config().storage()) {
             case ROCKSDB -> {
                 RocksSettings settings = RocksSettings.within(options.memory().storeBytes())
+                        .borrowingUpTo(options.memory().maxRecordCacheBytes())
                         .withDescriptors(DescriptorBudget.PROCESS.storeFiles());
                 RocksStore store =
                         RocksStore.open(directory.worker().resolve("rocksdb"), RocksMemory.allocate(settings));
-                store.prewarm(PREWARM_DELAY);
+                store.startCaching(SpareMemory.PROCESS::bytes);
                 yield store;
             }
             case JSON -> JsonStore.open(directory.keys());

@@ -225,12 +225,17 @@ final class WorkerLoop implements StoreExecutor.Core {
             return;
         }
         try {
-            List<Effect> effects = core.endIteration(now());
-            effectCount += effects.size();
-            for (Effect effect : effects) {
-                execute(effect, batcher, store, backups);
+            disk.log.retainUnsynced(core.hasRelaxedDatabase());
+            executeEffects(batcher, store, backups);
+            if (core.awaitsWritten(disk.log.writtenSequence())) {
+                // The replies leave before the log writer is woken, which takes longer than a command.
+                core.written(disk.log.writtenSequence(), now());
+                executeEffects(batcher, store, backups);
+                if (core.awaitsWritten(disk.log.writtenSequence())) {
+                    input(_ -> {});
+                }
             }
-            disk.log.write();
+            disk.log.write(core.takeSyncAwaited());
             batcher.flush();
             backups.iterationEnded();
             publishMap();
@@ -239,6 +244,14 @@ final class WorkerLoop implements StoreExecutor.Core {
             scheduling.adapt(core.requestCount());
         } catch (RuntimeException | Error e) {
             failed(e);
+        }
+    }
+
+    private void executeEffects(MessageBatcher out, StoreExecutor executor, WorkerBackups workerBackups) {
+        List<Effect> effects = core.endIteration(now());
+        effectCount += effects.size();
+        for (Effect effect : effects) {
+            execute(effect, out, executor, workerBackups);
         }
     }
 

@@ -73,6 +73,8 @@ final class WorkerNode implements Supervisor.Instance {
     final LocalWorkerService service;
     final ResourceMonitor monitor;
     final RedisParameters parameters;
+    final WorkerDisk disk;
+    final StoreExecutor store;
 
     private final Vertx vertx;
     private final Context context;
@@ -80,8 +82,6 @@ final class WorkerNode implements Supervisor.Instance {
     private final Consumer<Failure> onFailure;
     private final WorkerHealth health;
     private final LuaEngine scripts = new LuaEngine();
-    private final WorkerDisk disk;
-    private final StoreExecutor store;
     private final AuditLog audit;
     private final Authenticator authenticator;
     private final LinkEvents events;

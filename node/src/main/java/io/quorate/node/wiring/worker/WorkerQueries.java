@@ -4,8 +4,10 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.message.KeyCounts;
 import io.quorate.node.config.MemberConfig;
+import io.quorate.node.config.WorkerConfig;
 import io.quorate.node.wiring.Supervisor;
 import io.quorate.resp.LoaderConnection;
+import io.quorate.transfer.load.BulkLoad;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +39,14 @@ public record WorkerQueries(List<Supervisor<WorkerNode>> loops) {
                 .join();
     }
 
+    /** Runs a task on the first event loop, and waits for it. */
+    public void execute(Runnable task) {
+        ask(CHECK_TIMEOUT, false, (_, answer) -> {
+            task.run();
+            answer.complete(true);
+        });
+    }
+
     /** Returns the checks of {@code /rolloutz} that fail. */
     public List<String> unmetChecks() {
         return ask(
@@ -56,6 +66,13 @@ public record WorkerQueries(List<Supervisor<WorkerNode>> loops) {
     /** Connects the loader of the node's gate; empty if the worker is not running, or Redis is disabled. */
     public Optional<LoaderConnection> connectLoader() {
         return ask(LOADER_TIMEOUT, Optional.empty(), (node, answer) -> answer.complete(node.connectLoader()));
+    }
+
+    /** Returns the replicas for a bulk load; empty if their store has none, or the worker is not running. */
+    public Optional<BulkLoad.Target> bulkTarget(WorkerConfig config) throws IOException {
+        List<WorkerNode> running =
+                loops.stream().flatMap(loop -> loop.instance().stream()).toList();
+        return running.isEmpty() ? Optional.empty() : BulkReplicas.of(running, config);
     }
 
     /** Returns the Redis settings that the worker knows; empty if it is not running. */

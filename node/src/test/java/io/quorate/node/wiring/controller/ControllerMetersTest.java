@@ -74,10 +74,12 @@ class ControllerMetersTest {
                     BackupService.Status.NONE,
                     List.of(worker(WorkerView.Status.UP, -1_500), worker(WorkerView.Status.DOWN, 9_000)),
                     List.of(),
+                    List.of(3),
                     new Survival("", new Survival.Failures(1, 0, 0), new Survival.Failures(2, 1, 0)))));
             assertThat(telemetry.scrape())
                     .contains(
                             "quorate_controller_active 1.0",
+                            "quorate_database_relaxed{database=\"3\"} 1.0",
                             "quorate_workers_registered 4.0",
                             "quorate_workers_up 3.0",
                             "quorate_controllers 5.0",

@@ -60,6 +60,14 @@ public final class BlockFormatV1 {
         block.putInt(HEADER_CHECKSUM, BlockPrefix.checksum(block, 0, HEADER_CHECKSUM));
     }
 
+    /** Fills the target with an unpadded block of one record. It is in no segment, so its ID and its numbers are 0. */
+    public static void writeSingle(long logId, long sequence, ByteBuffer record, ByteBuffer block) {
+        writeRecord(record, block.position(HEADER_BYTES));
+        int payloadBytes = FRAME_BYTES + record.remaining();
+        int checksum = BlockPrefix.checksum(block, HEADER_BYTES, payloadBytes);
+        writeHeader(new BlockHeader(0, logId, 0, 0, sequence, 1, payloadBytes, checksum), block);
+    }
+
     /** Returns the header at an offset, or null if it is absent, corrupt or of another version. */
     static @Nullable public BlockHeader readHeader(ByteBuffer source, int offset) {
         BlockPrefix prefix = BlockPrefix.read(source, offset);

@@ -65,6 +65,16 @@ public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption>
                 channel(name, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)), false);
     }
 
+    /** Reads the pages in advance, so that their first use does not wait for the disk. */
+    @Override
+    public ByteBuffer map(String name) throws IOException {
+        try (FileChannel channel =
+                FileChannel.open(directory.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            return channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size())
+                    .load();
+        }
+    }
+
     @Override
     public void rename(String name, String newName) throws IOException {
         Files.move(directory.resolve(name), directory.resolve(newName), StandardCopyOption.ATOMIC_MOVE);
@@ -95,8 +105,8 @@ public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption>
         return FileChannel.open(directory.resolve(name), all);
     }
 
-    /** {@code writesAreDurable} is true if the channel was opened with {@code O_DSYNC}. */
-    private record DiskSegmentFile(FileChannel channel, boolean writesAreDurable) implements SegmentFile {
+    /** {@code syncsEachWrite} is true if the channel was opened with {@code O_DSYNC}. */
+    private record DiskSegmentFile(FileChannel channel, boolean syncsEachWrite) implements SegmentFile {
         @Override
         public long sizeBytes() throws IOException {
             return channel.size();
@@ -124,9 +134,7 @@ public record DiskLogFiles(Path directory, FileStore store, Optional<OpenOption>
 
         @Override
         public void sync() throws IOException {
-            if (!writesAreDurable) {
-                channel.force(false);
-            }
+            channel.force(false);
         }
 
         @Override

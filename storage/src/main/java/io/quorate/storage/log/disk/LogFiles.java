@@ -1,6 +1,7 @@
 package io.quorate.storage.log.disk;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -15,6 +16,12 @@ public interface LogFiles {
 
     /** Creates an empty file, replacing any existing file of that name. */
     SegmentFile create(String name) throws IOException;
+
+    /**
+     * Maps an existing file into memory. What is put into the buffer survives the process. After a power failure, each page
+     * has any of its past contents.
+     */
+    ByteBuffer map(String name) throws IOException;
 
     /** Renames a file atomically. */
     void rename(String name, String newName) throws IOException;

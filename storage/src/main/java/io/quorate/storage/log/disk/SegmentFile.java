@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * An open log file, used by one thread at a time.
+ * An open log file, used by one thread at a time, except that writes may be concurrent if it {@link #syncsEachWrite}.
  *
  * <p>As direct I/O requires, buffer addresses, positions and lengths are multiples of 4 KiB.
  */
@@ -30,6 +30,11 @@ public interface SegmentFile extends AutoCloseable {
 
     /** Writes the whole source. Until {@link #sync}, a crash may lose any subset of its sectors. */
     void write(ByteBuffer source, long position) throws IOException;
+
+    /** Whether {@link #write} returns only when its data is durable. */
+    default boolean syncsEachWrite() {
+        return false;
+    }
 
     /** Makes all writes and the file size durable. */
     void sync() throws IOException;

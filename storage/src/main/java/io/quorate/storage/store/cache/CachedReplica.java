@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The cached keys and pages of one replica. A record is its encoding, null if the store has none, and empty if that is
  * unknown.
  *
- * <p>Whole records are worth their memory only where they are read, which is usually at the leader. Any other replica
+ * <p>Whole records are worth their memory only at a leader, and at a follower that is read. Any other replica
  * caches <em>summaries</em>, which are enough to count its keys and to find the expired ones (ADR 76).
  *
  * <p>Any thread may read, and one at a time may write. Until a write returns, its keys may read as before.
@@ -98,7 +98,7 @@ public final class CachedReplica {
 
         /** @param record empty if the store has none */
         Bytes valueOf(Bytes record) {
-            boolean isWanted = isRead.get() && CacheShard.fits(key.length, record.length());
+            boolean isWanted = isRead.get() && shard.fits(key.length, record.length());
             int kept = isWanted || record.length() < MIN_SUMMARIZED_BYTES
                     ? record.length()
                     : RecordCodecV1.metadataBytes(record);
@@ -118,7 +118,7 @@ public final class CachedReplica {
         return record != null && record.length == 0;
     }
 
-    /** Notes that records are being read; returns true if the replica has cached only summaries so far. */
+    /** Notes that records are being read, or will be; returns true if the replica has cached only summaries so far. */
     public boolean startReading() {
         if (!isReadSinceWrite) {
             isReadSinceWrite = true;
@@ -221,6 +221,12 @@ public final class CachedReplica {
             }
             return record;
         });
+    }
+
+    /** Caches a record that a scan has found. No write may be in progress. */
+    public void prewarm(Space space, Bytes key, Bytes record) {
+        Entry entry = new Entry(space, key);
+        entry.shard.put(entry.hash, entry.key, record);
     }
 
     /**

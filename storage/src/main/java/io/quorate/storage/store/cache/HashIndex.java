@@ -1,9 +1,6 @@
 package io.quorate.storage.store.cache;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.function.IntPredicate;
 
 /** A multimap from hashes to addresses outside the heap, with open addressing and linear probing. Not thread-safe. */
@@ -12,19 +9,21 @@ final class HashIndex {
 
     private static final int INITIAL_SLOTS = 64;
 
+    private NativeRegion region = allocate(INITIAL_SLOTS);
+
     /** Each slot has a hash above its address plus one; 0 marks a free slot. */
-    private MemorySegment slots = Arena.ofAuto().allocate(JAVA_LONG, INITIAL_SLOTS);
+    private ByteBuffer slots = region.buffer;
 
     private int mask = INITIAL_SLOTS - 1;
     private int size;
 
     long bytes() {
-        return slots.byteSize();
+        return (mask + 1L) * Long.BYTES;
     }
 
     /** Whether the next addition doubles the size. */
     boolean isFull() {
-        return size > mask / 2;
+        return size > mask / 4 * 3;
     }
 
     /** Returns an address with this hash that matches, or {@link #NONE}. */
@@ -64,16 +63,32 @@ final class HashIndex {
     }
 
     private void grow() {
-        MemorySegment before = slots;
+        NativeRegion before = region;
         int count = mask + 1;
-        slots = Arena.ofAuto().allocate(JAVA_LONG, 2L * count);
+        region = allocate(2 * count);
+        slots = region.buffer;
         mask = 2 * count - 1;
         for (int slot = 0; slot < count; slot++) {
-            long word = before.getAtIndex(JAVA_LONG, slot);
+            long word = before.buffer.getLong(slot * Long.BYTES);
             if (word != 0) {
                 set(slotOf(hash(word), 0), word);
             }
         }
+        before.resize(0);
+    }
+
+    /** Removes all addresses, and returns the memory. */
+    void clear() {
+        region.resize(0);
+        region.resize(NativeRegion.STEP_BYTES);
+        mask = INITIAL_SLOTS - 1;
+        size = 0;
+    }
+
+    private static NativeRegion allocate(int slots) {
+        NativeRegion region = new NativeRegion(slots * Long.BYTES);
+        region.resize(region.buffer.capacity());
+        return region;
     }
 
     private int slotOf(int hash, long word) {
@@ -85,11 +100,11 @@ final class HashIndex {
     }
 
     private long at(int slot) {
-        return slots.getAtIndex(JAVA_LONG, slot);
+        return slots.getLong(slot * Long.BYTES);
     }
 
     private void set(int slot, long word) {
-        slots.setAtIndex(JAVA_LONG, slot, word);
+        slots.putLong(slot * Long.BYTES, word);
     }
 
     private static long word(int hash, int address) {

@@ -11,7 +11,6 @@ import io.quorate.core.port.CorruptionException;
 import io.quorate.core.port.Expiries;
 import io.quorate.core.port.RecordChunk;
 import io.quorate.core.port.ReplicaMeta;
-import io.quorate.core.port.SnapshotSink;
 import io.quorate.core.port.SnapshotSource;
 import io.quorate.core.port.StoreView;
 import io.quorate.core.port.StoredChange;
@@ -240,19 +239,36 @@ final class DatabaseStore implements AutoCloseable {
             int partition, Space space, Bytes key, BiFunction<RocksFamily, byte[], byte @Nullable []> reading) {
         return readCurrent(partition, keyGeneration -> {
             CachedReplica cached = database.cached(partition, keyGeneration);
-            if (space.isClientData() && cached.startReading()) {
-                onFirstRead.accept(partition);
+            if (space.isClientData()) {
+                startReading(partition, cached);
             }
-            return cached.read(space, key, () -> {
+            byte[] record = cached.read(space, key, () -> {
                 byte[] dataKey = DataKeys.of(partition, DataKeys.generation(space, keyGeneration), key);
                 byte[] stored = reading.apply(RocksFamily.of(space), dataKey);
-                // A read that needs the disk is repeated, and counts then.
                 if (space.isClientData() && !CachedReplica.isUnknown(stored)) {
                     database.records.missed();
                 }
                 return stored;
             });
+            // A read that needs the disk is repeated, and counts then.
+            if (space.isClientData() && !CachedReplica.isUnknown(record)) {
+                database.records.read();
+            }
+            return record;
         });
+    }
+
+    void expectReads(int partition) {
+        ReplicaState state = replicas.state(partition);
+        if (state != null && state.meta().present()) {
+            startReading(partition, cached(state));
+        }
+    }
+
+    private void startReading(int partition, CachedReplica cached) {
+        if (cached.startReading()) {
+            onFirstRead.accept(partition);
+        }
     }
 
     private Optional<Record> decoded(int partition, Space space, Bytes key, byte @Nullable [] encoded) {
@@ -271,11 +287,12 @@ final class DatabaseStore implements AutoCloseable {
         return chunk == null ? RecordChunk.END : chunk;
     }
 
-    Prewarmer.Step prewarm(int partition, Space space, Bytes from) {
-        return database.pacer.prewarm(() -> locked(
+    Prewarmer.Step prewarm(int partition, Space space, Bytes from, boolean isUrgent) {
+        Supplier<Prewarmer.Step> step = () -> locked(
                 partition,
                 now -> records(partition, now.keyGeneration()).prewarm(space, from),
-                () -> new Prewarmer.Step(0, 0, Optional.empty())));
+                () -> new Prewarmer.Step(0, 0, Optional.empty()));
+        return isUrgent ? step.get() : database.pacer.prewarm(step);
     }
 
     /** Reads the current state of a replica under the partition lock. */
@@ -356,11 +373,11 @@ final class DatabaseStore implements AutoCloseable {
                 counts.after(partition, KeyRanges.NONE, Stream.empty()));
     }
 
-    SnapshotSink stageSnapshot(int partition) {
+    RocksSnapshotSink stageSnapshot(int partition) {
         try (var _ = database.enter()) {
             stagedSinceSync.set(true);
             database.deferCompaction(SNAPSHOT_FILES);
-            return new RocksSnapshotSink(database, replicas, partition);
+            return new RocksSnapshotSink(database, replicas, partition, counts.isCompact);
         }
     }
 

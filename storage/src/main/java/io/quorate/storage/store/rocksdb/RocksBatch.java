@@ -5,7 +5,6 @@ import io.quorate.core.log.KeyRanges;
 import io.quorate.core.log.Space;
 import io.quorate.core.port.Expiries.Due;
 import io.quorate.core.port.StoredChange;
-import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.storage.store.ReplicaState;
 import io.quorate.storage.store.ReplicaStateV3;
@@ -40,7 +39,6 @@ final class RocksBatch implements AutoCloseable {
 
     private final RocksDatabase database;
     private final WriteBatch content;
-    private final ByteWriter writer = new ByteWriter();
 
     RocksBatch(RocksDatabase database, int expectedBytes) {
         this.database = database;
@@ -54,16 +52,6 @@ final class RocksBatch implements AutoCloseable {
                 .mapToLong(index -> CHANGE_BYTES + changes.get(index).bytes().length())
                 .sum();
         return Math.clamp(sampledBytes * step / 4 * 5, 0, MAX_EXPECTED_BYTES);
-    }
-
-    void putRecord(int partition, int keyGeneration, SpaceKey at, Record record) {
-        writer.clear();
-        writer.raw(at.key());
-        RecordCodecV1.write(writer, record);
-        putRecord(
-                partition,
-                keyGeneration,
-                new StoredChange(at.space(), writer.view(), at.key().length()));
     }
 
     /** Puts a record, and its expiry index entry if it has a TTL; returns its expiry time. */

@@ -84,7 +84,7 @@ final class RocksCounts implements AutoCloseable {
     private final ExecutorService background =
             Executors.newSingleThreadExecutor(BackgroundThreads.named("store-count"));
 
-    private volatile boolean isCompact;
+    volatile boolean isCompact;
 
     RocksCounts(RocksDatabase database, RocksReplicas replicas, Shrinkage shrinkage) {
         this.shrinkage = shrinkage;

@@ -8,6 +8,7 @@ import io.quorate.core.wire.MalformedException;
 import io.quorate.core.wire.RecordCodecV1;
 import io.quorate.platform.files.Closing;
 import io.quorate.platform.files.Directories;
+import io.quorate.storage.ExternalSort;
 import io.quorate.storage.store.CloseGuard;
 import io.quorate.storage.store.SpaceKey;
 import io.quorate.storage.store.StoreFormat;
@@ -19,7 +20,9 @@ import io.quorate.storage.store.rocksdb.layout.DataKeys;
 import io.quorate.storage.store.rocksdb.layout.RocksFamily;
 import io.quorate.storage.store.rocksdb.shared.RocksMemory;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,10 +34,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DirectSlice;
+import org.rocksdb.EnvOptions;
 import org.rocksdb.Holder;
+import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.Range;
@@ -45,6 +53,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
+import org.rocksdb.SstFileWriter;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +66,9 @@ import org.slf4j.LoggerFactory;
  */
 final class RocksDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDatabase.class);
+
+    /** RocksDB takes a slice of a direct buffer faster than an array, which matters for keys and values up to this size. */
+    private static final int STAGED_BYTES = 4 << 10;
 
     final Path directory;
     final MaintenanceThread maintenance;
@@ -157,6 +169,46 @@ final class RocksDatabase implements AutoCloseable {
             db.write(options.writeWithoutWal, batch);
         } catch (RocksDBException e) {
             throw failed("writing", e);
+        }
+    }
+
+    /** Writes ascending keys to a table file, and adds that to the database. Zstandard would take three times as long as LZ4. */
+    void ingest(RocksFamily family, ExternalSort.Cursor sorted) {
+        ByteBuffer keys = ByteBuffer.allocateDirect(STAGED_BYTES);
+        ByteBuffer values = ByteBuffer.allocateDirect(STAGED_BYTES);
+        try (EnvOptions environment = new EnvOptions();
+                Options table = new Options(
+                                options.database,
+                                options.families
+                                        .get(List.of(RocksFamily.values()).indexOf(family))
+                                        .getOptions())
+                        .setBottommostCompressionType(CompressionType.DISABLE_COMPRESSION_OPTION);
+                SstFileWriter writer = new SstFileWriter(environment, table);
+                DirectSlice keySlice = new DirectSlice(keys, 0);
+                DirectSlice valueSlice = new DirectSlice(values, 0);
+                IngestExternalFileOptions moving = new IngestExternalFileOptions().setMoveFiles(true)) {
+            Path file = directory.resolve("ingest-" + UUID.randomUUID());
+            writer.open(file.toString());
+            for (Bytes key = sorted.nextKey(); key != null; key = sorted.nextKey()) {
+                Bytes value = sorted.value();
+                if (Math.max(key.length(), value.length()) > STAGED_BYTES) {
+                    writer.put(key.toArray(), value.toArray());
+                } else {
+                    key.putTo(keys.clear());
+                    value.putTo(values.clear());
+                    keySlice.setLength(key.length());
+                    valueSlice.setLength(value.length());
+                    writer.put(keySlice, valueSlice);
+                }
+            }
+            writer.finish();
+            // The writer has evicted the file from the page cache, where the first requests need it.
+            Files.copy(file, OutputStream.nullOutputStream());
+            db.ingestExternalFile(handle(family), List.of(file.toString()), moving);
+        } catch (RocksDBException e) {
+            throw failed("loading", e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

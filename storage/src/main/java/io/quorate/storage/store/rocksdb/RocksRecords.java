@@ -89,7 +89,7 @@ record RocksRecords(
             for (; cursor.valid(); cursor.next()) {
                 Bytes key = DataKeys.recordKey(cursor.key());
                 byte[] record = cursor.value();
-                cached.read(space, key, () -> record);
+                cached.prewarm(space, key, Bytes.wrap(record));
                 bytes += key.length() + record.length;
                 if (++records == KEYS_PER_STEP || bytes >= MAX_CHUNK_BYTES) {
                     return new Prewarmer.Step(records, bytes, Optional.of(key.successor()));

@@ -1,13 +1,19 @@
 package io.quorate.storage.store.rocksdb;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.port.KeyTally;
 import io.quorate.core.port.ReplicaMeta;
 import io.quorate.core.port.SnapshotSink;
+import io.quorate.core.port.StoredChange;
 import io.quorate.core.wire.KeyRecordsV1.KeyRecord;
 import io.quorate.storage.store.GenerationRule;
+import io.quorate.storage.store.KeyCountsV1;
 import io.quorate.storage.store.ReplicaState;
 import io.quorate.storage.store.SnapshotChunkReader;
-import io.quorate.storage.store.SpaceKey;
+import io.quorate.storage.store.rocksdb.layout.MetaKeys;
+import io.quorate.storage.store.rocksdb.layout.RocksFamily;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Receives a snapshot under a fresh key generation, which is marked as unreferenced until the install.
@@ -16,15 +22,22 @@ import io.quorate.storage.store.SpaceKey;
  * owns them. Marked keys left by a crash are removed at startup.
  */
 final class RocksSnapshotSink implements SnapshotSink {
-    private final RocksDatabase database;
+    final RocksDatabase database;
+    final int keyGeneration;
+
+    /** They are stored with the install, so that the replica needs no recount. */
+    final KeyTally counts;
+
+    private final boolean isCompact;
     private final RocksReplicas replicas;
     private final int partition;
-    private final int keyGeneration;
     private final SnapshotChunkReader chunks = new SnapshotChunkReader();
     private boolean finished;
 
     /** Requires a database permit. */
-    RocksSnapshotSink(RocksDatabase database, RocksReplicas replicas, int partition) {
+    RocksSnapshotSink(RocksDatabase database, RocksReplicas replicas, int partition, boolean isCompact) {
+        this.isCompact = isCompact;
+        this.counts = new KeyTally(List.of(), isCompact);
         this.database = database;
         this.replicas = replicas;
         this.partition = partition;
@@ -41,8 +54,11 @@ final class RocksSnapshotSink implements SnapshotSink {
         try (var _ = database.enter();
                 RocksBatch batch = database.batch(2 * chunk.length())) {
             for (KeyRecord pair : chunks.pairs(chunk)) {
-                SpaceKey at = new SpaceKey(pair.space(), pair.key());
-                batch.putRecord(partition, keyGeneration, at, pair.record());
+                StoredChange change = new StoredChange(pair.space(), pair.key(), Optional.of(pair.record()));
+                batch.putRecord(partition, keyGeneration, change);
+                if (pair.space().isClientData()) {
+                    counts.add(pair.space(), pair.key(), change.encodedRecord(), 1);
+                }
             }
             batch.write();
         }
@@ -57,7 +73,10 @@ final class RocksSnapshotSink implements SnapshotSink {
                 ReplicaState current = replicas.state(partition);
                 GenerationRule.checkInstall(current == null ? null : current.meta(), meta, partition);
                 batch.unmarkUnreferenced(partition, keyGeneration);
-                replicas.change(batch, current, new ReplicaState(meta, keyGeneration));
+                ReplicaState next = new ReplicaState(meta, keyGeneration);
+                Bytes encoded = KeyCountsV1.encode(next, isCompact, counts.counts());
+                batch.put(RocksFamily.META, MetaKeys.counts(partition), encoded.toArray());
+                replicas.change(batch, current, next);
             }
             finished = true;
             replicas.flush();

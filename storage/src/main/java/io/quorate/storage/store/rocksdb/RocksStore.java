@@ -25,22 +25,24 @@ import io.quorate.platform.threads.BackgroundThreads;
 import io.quorate.storage.store.CorruptStoreException;
 import io.quorate.storage.store.StoreOpenException;
 import io.quorate.storage.store.cache.Prewarmer;
+import io.quorate.storage.store.cache.RecordCache;
 import io.quorate.storage.store.rocksdb.layout.DataKeys;
 import io.quorate.storage.store.rocksdb.shared.RocksMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,9 +82,9 @@ public final class RocksStore implements KeyValueStore {
     private final RocksMemory memory;
     private final ReadWriteLock swapLock = new ReentrantReadWriteLock();
     private final Set<Integer> unreadable = new HashSet<>();
+    private final List<Thread> cacheThreads = new CopyOnWriteArrayList<>();
     private volatile DatabaseStore first;
     private volatile @Nullable DatabaseStore second;
-    private volatile @Nullable Thread prewarmer;
 
     private RocksStore(Path directory, RocksMemory memory) throws IOException, StoreOpenException {
         this.directory = directory;
@@ -124,14 +126,22 @@ public final class RocksStore implements KeyValueStore {
         }
     }
 
-    /** After a delay, starts to cache the replicas that are read, in the background. Call it at most once. */
-    public void prewarm(Duration delay) {
+    /**
+     * Starts to size the record cache, and to fill it from the replicas that are read. Call it at most once.
+     *
+     * @param spareBytes see {@link RecordCache#borrow}
+     */
+    public void startCaching(LongSupplier spareBytes) {
+        // It must not yield to the work that needs the memory.
+        cacheThreads.add(Thread.ofPlatform()
+                .daemon()
+                .name("cache-size")
+                .start(() -> memory.records().borrow(spareBytes)));
         if (second == null) {
-            Prewarmer scans = new Prewarmer(memory.records(), first::prewarm, delay);
+            Prewarmer scans = new Prewarmer(memory.records(), first::prewarm);
             first.onFirstRead = scans::add;
-            Thread thread = BackgroundThreads.named("prewarm").newThread(scans);
-            prewarmer = thread;
-            thread.start();
+            cacheThreads.add(BackgroundThreads.named("prewarm").newThread(scans));
+            cacheThreads.getLast().start();
         }
     }
 
@@ -151,7 +161,7 @@ public final class RocksStore implements KeyValueStore {
     }
 
     /** Returns the database for incoming snapshots, and starts a migration if the first one is corrupt. */
-    private DatabaseStore target() {
+    DatabaseStore target() {
         if (second == null && first.database.isCorrupted()) {
             try {
                 startMigration();
@@ -317,6 +327,11 @@ public final class RocksStore implements KeyValueStore {
     }
 
     @Override
+    public void expectReads(int partition) {
+        of(partition).expectReads(partition);
+    }
+
+    @Override
     public CacheUsage cacheUsage() {
         return memory.records().usage();
     }
@@ -382,7 +397,7 @@ public final class RocksStore implements KeyValueStore {
     /** Records any detected corruption for the next startup, by creating the second database's directory. */
     @Override
     public void close() {
-        Optional.ofNullable(prewarmer).ifPresent(Thread::interrupt);
+        cacheThreads.forEach(Thread::interrupt);
         swapLock.writeLock().lock();
         try {
             if (first.database.isCorrupted()) {

@@ -147,6 +147,18 @@ public final class FaultyLogFiles implements LogFiles {
     }
 
     @Override
+    public ByteBuffer map(String name) throws IOException {
+        FaultyFile file = (FaultyFile) open(name);
+        file.isMapped = true;
+        return ByteBuffer.wrap(file.current);
+    }
+
+    /** Writes some sectors of the mapped files to the disk, as the kernel may do at any time. */
+    public void writeBack(Tear tear) {
+        files.values().forEach(file -> file.writeBack(tear));
+    }
+
+    @Override
     public void rename(String name, String newName) throws IOException {
         recycled += SegmentNames.SPARE.ids(List.of(newName)).size();
         requirePower();
@@ -224,6 +236,7 @@ public final class FaultyLogFiles implements LogFiles {
         private final List<Write> writes = new ArrayList<>();
         private byte[] current = new byte[0];
         private byte[] durable = new byte[0];
+        private boolean isMapped;
 
         FaultyFile(String createdAs) {
             this.createdAs = createdAs;
@@ -273,7 +286,14 @@ public final class FaultyLogFiles implements LogFiles {
             durable = current.clone();
         }
 
+        void writeBack(Tear tear) {
+            if (isMapped) {
+                durable = new Write(0, Bytes.wrap(current)).onto(durable, tear);
+            }
+        }
+
         void crash(Tear tear) {
+            writeBack(tear);
             for (Write write : writes) {
                 durable = write.onto(durable, tear);
             }

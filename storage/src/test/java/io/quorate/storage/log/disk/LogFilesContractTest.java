@@ -64,6 +64,20 @@ class LogFilesContractTest {
 
     @ParameterizedTest
     @EnumSource
+    void aMappedFileIsChangedInPlace(Kind kind) throws IOException {
+        LogFiles files = files(kind);
+        create(files, "a", 1);
+        ByteBuffer mapped = files.map("a");
+        assertThat(mapped).isEqualTo(page(1));
+
+        mapped.put(page(2));
+
+        assertThat(files.map("a")).isEqualTo(page(2));
+        assertThatThrownBy(() -> files.map("b")).isInstanceOf(IOException.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void readingBeyondTheEndIsAnError(Kind kind) throws IOException {
         LogFiles files = files(kind);
         try (SegmentFile file = files.create("a")) {

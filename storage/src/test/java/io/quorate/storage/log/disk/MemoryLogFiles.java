@@ -34,6 +34,11 @@ public final class MemoryLogFiles implements LogFiles {
     }
 
     @Override
+    public synchronized ByteBuffer map(String name) throws IOException {
+        return ByteBuffer.wrap(((MemoryFile) open(name)).bytes);
+    }
+
+    @Override
     public synchronized void rename(String name, String newName) throws IOException {
         MemoryFile file = files.remove(name);
         if (file == null) {

@@ -17,12 +17,12 @@ class CacheShardTest {
     private static final int MIB = 1 << 20;
 
     private final SplittableRandom random = new SplittableRandom(Long.getLong("quorate.seed", 0));
-    private CacheShard shard = new CacheShard(MIB);
+    private CacheShard shard = shardOf(MIB);
 
     @ParameterizedTest
     @ValueSource(ints = {0, 200_000, MIB, 64 * MIB})
     void aKeyHasItsLastValueOrNone(int limitBytes) {
-        shard = new CacheShard(limitBytes);
+        shard = shardOf(limitBytes);
         Map<Integer, byte[]> model = new HashMap<>();
         int hits = 0;
         for (int step = 0; step < 100_000; step++) {
@@ -36,7 +36,7 @@ class CacheShardTest {
                 default -> {
                     byte[] value = get(key);
                     byte[] expected = model.get(key);
-                    boolean mustBeCached = limitBytes > MIB && expected != null && expected.length < 16_000;
+                    boolean mustBeCached = limitBytes > MIB && expected != null;
                     if (value != null || mustBeCached) {
                         assertThat(value).isEqualTo(expected);
                         hits++;
@@ -56,7 +56,7 @@ class CacheShardTest {
 
     @Test
     void theMemoryFollowsTheLiveDataAndNotTheLimit() {
-        shard = new CacheShard(64 * MIB);
+        shard = shardOf(64 * MIB);
         IntStream.range(0, 1_000).forEach(key -> put(key, 1_000));
         for (int key = 1_000; key < 50_000; key++) {
             put(key, 500);
@@ -69,7 +69,7 @@ class CacheShardTest {
 
     @Test
     void absentKeysTakeASmallShareOfTheLimit() {
-        shard = new CacheShard(64 * MIB);
+        shard = shardOf(64 * MIB);
         IntStream.range(0, 1_000).forEach(key -> put(key, 1_000));
         IntStream.range(1_000, 400_000).forEach(key -> put(key, 0));
 
@@ -80,7 +80,7 @@ class CacheShardTest {
 
     @Test
     void thatShareAlsoLimitsAbsentKeysThatWereRead() {
-        shard = new CacheShard(64 * MIB);
+        shard = shardOf(64 * MIB);
         for (int key = 0; key < 400_000; key++) {
             put(key, 0);
             assertThat(get(key)).isEmpty();
@@ -91,7 +91,7 @@ class CacheShardTest {
 
     @Test
     void theKeysOfFinishedJobsDoNotDisplaceExpiredKeysThatAreStillRead() {
-        shard = new CacheShard(24 * MIB);
+        shard = shardOf(24 * MIB);
         int pages = 1_000;
         int jobs = 60_000;
         IntStream.range(0, pages).forEach(page -> put(page, 0));
@@ -107,7 +107,7 @@ class CacheShardTest {
 
     @Test
     void theMemoryOfUnreachableEntriesIsReused() {
-        shard = new CacheShard(64 * MIB);
+        shard = shardOf(64 * MIB);
         IntStream.range(0, 4_000).forEach(key -> put(key, 1_000));
         shard.retain(key -> key.getLong() >= 3_000);
         IntStream.range(4_000, 7_000).forEach(key -> put(key, 1_000));
@@ -135,6 +135,54 @@ class CacheShardTest {
 
         assertThat(get(59_999)).hasSize(1);
         assertThat(shard.bytes()).isLessThanOrEqualTo(MIB);
+    }
+
+    @Test
+    void aLargeValueIsWholeOrMissingWhileItsPartsAreEvicted() {
+        Map<Integer, byte[]> model = new HashMap<>();
+        int hits = 0;
+        for (int step = 0; step < 4_000; step++) {
+            int key = random.nextInt(30);
+            model.put(key, put(key, random.nextInt(150_000)));
+            if (step % 100 == 0) {
+                shard.resize(random.nextInt(MIB / 4, MIB));
+            }
+            int other = random.nextInt(30);
+            byte[] value = get(other);
+            if (value != null) {
+                assertThat(value).isEqualTo(model.get(other));
+                hits += value.length > 50_000 ? 1 : 0;
+            }
+        }
+
+        assertThat(hits).isGreaterThan(100);
+    }
+
+    @Test
+    void aValueThatWouldDisplaceTooMuchOnlyRemovesTheOldOne() {
+        put(1, 100_000);
+        put(2, 100_000);
+        put(2, MIB / 2);
+
+        assertThat(get(1)).hasSize(100_000);
+        assertThat(get(2)).isNull();
+        assertThat(shard.liveBytes()).isLessThan(110_000);
+    }
+
+    @Test
+    void aLowerLimitAlsoFreesTheIndex() {
+        shard = shardOf(64 * MIB);
+        IntStream.range(0, 200_000).forEach(key -> put(key, 1));
+
+        shard.resize(MIB);
+        put(1, 1);
+
+        assertThat(shard.bytes()).isLessThan(MIB);
+        assertThat(get(1)).hasSize(1);
+    }
+
+    private static CacheShard shardOf(int limitBytes) {
+        return new CacheShard(limitBytes, limitBytes / 64, () -> {});
     }
 
     private byte[] put(int key, int length) {

@@ -27,7 +27,7 @@ class CachedReplicaTest {
     private static final String MISS = "miss";
     private static final Bytes CONTENT = Bytes.utf8("v".repeat(1_000));
 
-    private final RecordCache cache = new RecordCache(16 << 20);
+    private final RecordCache cache = new RecordCache(16 << 20, 16 << 20);
     private final CachedReplica replica = new CachedReplica(cache, new KeyFilterTest.Keys());
 
     @Test

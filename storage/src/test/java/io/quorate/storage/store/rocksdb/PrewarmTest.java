@@ -18,7 +18,6 @@ import io.quorate.storage.store.cache.RecordCache;
 import io.quorate.storage.store.rocksdb.shared.RocksMemory;
 import io.quorate.storage.store.rocksdb.shared.RocksSettings;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -64,11 +63,24 @@ class PrewarmTest {
 
     @Test
     void theFirstReadOfAReplicaCachesItsKeysAndPages() {
-        store.prewarm(Duration.ZERO);
+        store.startCaching(() -> 0);
 
         Rocks.await(() -> cached(6, PAGES) == PAGES.size());
         assertThat(store.cacheUsage().bytes()).isLessThan(2_000_000);
         Rocks.await(() -> cached(5, KEYS) == KEYS.size());
+    }
+
+    @Test
+    void aLeaderCachesItsStoredAndItsNewRecordsBeforeAnyRead() {
+        store.startCaching(() -> 0);
+        store.expectReads(5);
+        Rocks.await(() -> store.cacheUsage().bytes() > 2_400_000);
+        List<StoredChange> large = List.of(put("large", record(2, "v".repeat(500_000))));
+        store.write(meta(5, 0, 2), large);
+        store.sync();
+
+        assertThat(cached(5, large)).isEqualTo(1);
+        assertThat(store.cacheUsage().misses()).isZero();
     }
 
     @Test
@@ -78,6 +90,7 @@ class PrewarmTest {
         store.read(5, Space.KEYS, key);
         store.read(5, Space.KEYS, key);
         assertThat(store.cacheUsage().misses()).isEqualTo(1);
+        assertThat(store.cacheUsage().reads()).contains(2L);
         assertThat(store.cacheUsage().bytes()).isLessThan(1_000_000);
 
         prewarm(memory.records());
@@ -95,7 +108,7 @@ class PrewarmTest {
         close();
         open();
 
-        prewarm(new RecordCache(1 << 20));
+        prewarm(new RecordCache(1 << 20, 1 << 20));
 
         assertThat(cached(5, PAGES)).isEqualTo(PAGES.size());
         assertThat(cached(5, KEYS)).isBetween(2_000L, 5_000L);
@@ -120,7 +133,7 @@ class PrewarmTest {
         for (int round = 1; round <= 50; round++) {
             store.write(meta(7, 0, 2L * round), keys);
             var scans = CompletableFuture.runAsync(() ->
-                    IntStream.range(0, 3).forEach(_ -> database().prewarm(7, Space.KEYS, Bytes.EMPTY)));
+                    IntStream.range(0, 3).forEach(_ -> database().prewarm(7, Space.KEYS, Bytes.EMPTY, true)));
             store.write(meta(7, 0, 2L * round + 1), KeyRanges.ALL, List.of());
             scans.join();
 
@@ -135,7 +148,7 @@ class PrewarmTest {
     /** @param limit only its size matters */
     private void prewarm(RecordCache limit) throws InterruptedException {
         for (int partition = 4; partition <= 6; partition++) {
-            new Prewarmer(limit, database()::prewarm, Duration.ZERO).scan(partition);
+            new Prewarmer(limit, database()::prewarm).scan(partition);
         }
     }
 

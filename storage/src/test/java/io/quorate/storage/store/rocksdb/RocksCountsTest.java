@@ -186,6 +186,14 @@ class RocksCountsTest {
         awaitCountsOfAScan();
     }
 
+    @Test
+    void anInstalledSnapshotNeedsNoRecount() {
+        write(KeyRanges.NONE, pages(pagesId(prefix(1), 1), MANY));
+        List<KeyCounts> before = counts().orElseThrow();
+        installOwnSnapshot();
+        assertThat(counts()).contains(before);
+    }
+
     private void installOwnSnapshot() {
         SnapshotSink sink = store.stageSnapshot(0);
         try (SnapshotSource source = store.openSnapshot(0)) {

@@ -3,6 +3,7 @@ package io.quorate.core.replica.lead.pipeline;
 import io.quorate.api.Bytes;
 import io.quorate.api.Partitioning;
 import io.quorate.core.activity.TransactionCounts;
+import io.quorate.core.key.Database;
 import io.quorate.core.replica.catchup.LeaderTerm;
 import io.quorate.core.replica.context.LeaderComponent;
 import io.quorate.core.replica.context.WorkerContext;
@@ -13,10 +14,12 @@ import io.quorate.core.replica.lock.Locks;
 import io.quorate.core.replica.lock.LongLocks;
 import io.quorate.core.replica.quorum.CommitQueue;
 import io.quorate.core.replica.quorum.Quorum;
+import io.quorate.core.replica.quorum.RelaxedReplies;
 import io.quorate.core.replica.resource.WriteThrottle;
 import io.quorate.core.replica.state.Replica;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The pipeline that all requests of a {@code Leader} share: they wait for loads and locks, and then for the commit. */
 public record LeaderContext(
@@ -29,6 +32,7 @@ public record LeaderContext(
         LongLocks longLocks,
         PendingLoads loads,
         CommitQueue commits,
+        RelaxedReplies relaxed,
         WriteThrottle throttle) {
 
     public static LeaderContext of(Replica replica, WorkerContext worker, Quorum quorum, TransactionCounts counts) {
@@ -43,12 +47,25 @@ public record LeaderContext(
                 new Locks(replica.partition, worker, counts, longLocks),
                 longLocks,
                 new PendingLoads(replica),
-                new CommitQueue(replica),
+                new CommitQueue(() -> replica.table.applied().index()),
+                quorum.relaxed,
                 quorum.throttle);
     }
 
     public List<LeaderComponent> components() {
         return List.of(locks, longLocks, loads, commits);
+    }
+
+    /** Calls the listener once the entry is applied, or, for a relaxed database, released. */
+    public void await(long index, @Nullable Database database, CommitQueue.Listener listener) {
+        if (index <= replica.table.applied().index()) {
+            listener.applied();
+        } else if (database != null && worker.redis().config().isRelaxed(database)) {
+            relaxed.await(database, index, listener);
+        } else {
+            replica.awaitSync();
+            commits.await(index, listener);
+        }
     }
 
     /** The leader accepts no request before this is known. */

@@ -1,6 +1,7 @@
 package io.quorate.core.replica.lead.pipeline;
 
 import io.quorate.api.Problem;
+import io.quorate.core.key.Database;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.quorum.CommitQueue;
 import io.quorate.core.replica.response.Origin;
@@ -64,6 +65,11 @@ public abstract class PipelineRequest implements CommitQueue.Listener {
     /** The size by which the response is delayed while a store is behind; 0 unless the request has been logged. */
     protected long throttledBytes() {
         return 0;
+    }
+
+    /** The database whose durability applies to the last evaluation; null if the response must wait for the commit. */
+    protected @Nullable Database onlyDatabase() {
+        return null;
     }
 
     /** Starts the request, or continues it after a wait. */
@@ -135,7 +141,7 @@ public abstract class PipelineRequest implements CommitQueue.Listener {
     private void respondAfter(long index, boolean confirms) {
         needsLease = confirms;
         evaluatedNanos = leader.worker().nanos();
-        leader.commits().await(index, this);
+        leader.await(index, onlyDatabase(), this);
         end();
     }
 

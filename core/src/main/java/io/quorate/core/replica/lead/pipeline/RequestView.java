@@ -56,6 +56,9 @@ public final class RequestView implements PartitionView {
     /** After this many reads of the store by one command, the event loop serves other partitions. */
     private static final int MAX_INLINE_READS = 4_096;
 
+    /** So it does after one request has read this much, which it keeps in memory. */
+    private static final long MAX_INLINE_BYTES = 8 << 20;
+
     private static final SequencedSet<StoreKey> NO_MISSES = Collections.unmodifiableSequencedSet(new LinkedHashSet<>());
 
     /** @param isWhole false if the string was omitted, so that a later atomic command may have to read it again */
@@ -70,6 +73,10 @@ public final class RequestView implements PartitionView {
     private final WorkerContext context;
     private final OpenEntry openEntry;
     private final LeaderContext leader;
+
+    /** False while the request is likely to replace what it reads from the memtables. */
+    public boolean caches = true;
+
     // Most requests need none of these, so each is created for its first element.
     private Map<StoreKey, Loaded> stored = Collections.emptyMap();
     private SequencedSet<StoreKey> misses = NO_MISSES;
@@ -90,6 +97,7 @@ public final class RequestView implements PartitionView {
     private long requiredIndex;
     private int rounds;
     private int inlineReads;
+    private long inlineBytes;
     private int loading;
     private long loadedBytes;
     private long prefetchedBytes;
@@ -263,7 +271,7 @@ public final class RequestView implements PartitionView {
         if (requiredIndex != openEntry.lastAssignedIndex() && openEntry.isUncommitted(space, key)) {
             requiredIndex = openEntry.lastAssignedIndex();
         }
-        return switch (openEntry.lookup(space, key)) {
+        return switch (openEntry.lookup(space, key, caches && space.isClientData())) {
             case Lookup.Found(Record record) -> needed(space, key, record);
             case Lookup.Absent _ -> null;
             case Lookup.NotInMemory _ -> readStore(new StoreKey(space, key)).orElse(null);
@@ -275,15 +283,20 @@ public final class RequestView implements PartitionView {
         if (known != null && (known.isWhole() || isBlind(at.key()))) {
             return known.record().map(record -> needed(at.space(), at.key(), record));
         }
-        Optional<RedisEnvironment.Stored> now =
-                ++inlineReads > MAX_INLINE_READS || leader.loads().isInFlight(at.space(), at.key())
-                        ? Optional.empty()
-                        : context.redis().readNow(replica.partition, at.space(), at.key());
+        Optional<RedisEnvironment.Stored> now = ++inlineReads > MAX_INLINE_READS
+                        || inlineBytes > MAX_INLINE_BYTES
+                        || leader.loads().isInFlight(at.space(), at.key())
+                ? Optional.empty()
+                : context.redis().readNow(replica.partition, at.space(), at.key());
         if (now.isEmpty()) {
             miss(at);
             return Optional.empty();
         }
-        replica.table.loaded(at.space(), at.key(), now.get().record());
+        inlineBytes += now.get().record().map(Record::bytes).orElse(0L);
+        // The store's cache has a key almost as quickly, and a second copy would become garbage in the old generation.
+        if (at.space() != Space.KEYS || now.get().record().isEmpty()) {
+            replica.table.loaded(at.space(), at.key(), now.get().record());
+        }
         return keep(at, now.get().record());
     }
 
@@ -304,17 +317,19 @@ public final class RequestView implements PartitionView {
         return new Loaded(kept, kept.equals(record));
     }
 
-    /** Adds a key that a later atomic command declares to the next load, unless it is in memory. */
+    /** Adds a key that a later atomic command declares to the next load, unless it is in memory or in the store's cache. */
     public void prefetch(Bytes key) {
         StoreKey at = new StoreKey(Space.KEYS, key);
         if (misses.size() < Budget.MAX_KEYS
-                && prefetches.size() * leader.loads().lastRecordBytes() < MAX_PREFETCHED_BYTES
+                && inlineBytes + prefetches.size() * leader.loads().lastRecordBytes() < MAX_PREFETCHED_BYTES
                 && !stored.containsKey(at)
                 && !misses.contains(at)
                 && openEntry.lookup(Space.KEYS, key) instanceof Lookup.NotInMemory) {
-            miss(at);
-            prefetches = prefetches.isEmpty() ? new LinkedHashSet<>() : prefetches;
-            prefetches.add(at);
+            var _ = readStore(at);
+            if (misses.contains(at)) {
+                prefetches = prefetches.isEmpty() ? new LinkedHashSet<>() : prefetches;
+                prefetches.add(at);
+            }
         }
     }
 
@@ -349,6 +364,7 @@ public final class RequestView implements PartitionView {
     public void load(Runnable onLoaded, Runnable onFailed) {
         rounds++;
         inlineReads = 0;
+        inlineBytes = 0;
         usedSeeds = 0;
         loadNext(onLoaded, onFailed);
     }
@@ -453,6 +469,7 @@ public final class RequestView implements PartitionView {
         prefetches = Set.of();
         missedPage = null;
         usedSeeds = 0;
+        inlineBytes = 0;
         rounds = 0;
     }
 }

@@ -6,14 +6,17 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.Record;
 import io.quorate.core.cluster.LogPosition;
 import io.quorate.core.collection.StoredCollection;
+import io.quorate.core.key.Database;
 import io.quorate.core.log.Space;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.entry.OpenEntry;
 import io.quorate.core.replica.lead.pipeline.LeaderContext;
+import io.quorate.core.replica.lead.pipeline.RequestView;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.lock.Locks;
+import io.quorate.core.replica.quorum.CommitQueue;
 import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.response.RequestQueue;
 import io.quorate.core.replica.rules.Rule;
@@ -50,7 +53,9 @@ public final class Reads {
 
     public void read(Origin origin, ClientRequest.Read request, long deadlineNanos) {
         var read = new PendingRead<>(leader, origin, request, deadlineNanos, () -> {});
-        int waiting = leader.lease().waiting() + awaitingLogTime.size();
+        int waiting = leader.lease().waiting()
+                + awaitingLogTime.size()
+                + leader.relaxed().size();
         if (waiting + replica.storeReads.loadsInFlight() >= context.settings.maxWaiting()) {
             read.reject(Problem.OVERLOADED, "too many reads are queued in partition " + replica.partition);
             return;
@@ -107,6 +112,13 @@ public final class Reads {
 
     private void lookUp(PendingRead<ClientRequest.Read> read) {
         Bytes key = read.request.request().key();
+        if (leader.relaxed().isAheadOfState(Database.of(key))
+                && !leader.term().hasEnded()
+                && openEntry.isUncommitted(Space.KEYS, key)
+                && context.rules.enforces(Rule.READ_SEES_RELAXED_WRITES)) {
+            lookUpUncommitted(read, key);
+            return;
+        }
         LogPosition applied = replica.table.applied();
         long logTime = replica.table.logTimeMillis();
         switch (replica.table.lookup(Space.KEYS, key)) {
@@ -116,6 +128,26 @@ public final class Reads {
                 replica.storeReads.load(
                         Space.KEYS, key, value -> valueRead(read, value, applied, logTime), read::notLeader);
         }
+    }
+
+    /** A relaxed reply may have shown this version, so it is read like one of a Redis command. */
+    private void lookUpUncommitted(PendingRead<ClientRequest.Read> read, Bytes key) {
+        RequestView view = new RequestView(leader);
+        Optional<Record> value = view.stored(key).filter(record -> !view.hasExpired(record.expiresMillis()));
+        // The response names this position, at which the key must not change again.
+        openEntry.close();
+        LogPosition position = new LogPosition(leader.term().number, view.requiredIndex());
+        leader.await(position.index(), Database.of(key), new CommitQueue.Listener() {
+            @Override
+            public void applied() {
+                confirmAndRespond(read, value, position);
+            }
+
+            @Override
+            public void deposed() {
+                read.notLeader();
+            }
+        });
     }
 
     private void valueRead(

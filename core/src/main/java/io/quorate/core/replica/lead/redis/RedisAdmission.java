@@ -98,6 +98,7 @@ public final class RedisAdmission {
                 : shared.runtime().simple();
         int waiting = leader.lease().waiting()
                 + leader.commits().size()
+                + leader.relaxed().size()
                 + scheduler.waiting()
                 + shared.turn().waiting()
                 + shared.searches().waitingWriters()

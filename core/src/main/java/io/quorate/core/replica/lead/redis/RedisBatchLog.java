@@ -135,10 +135,10 @@ final class RedisBatchLog implements ChangeSink {
         replyBytes += Reply.size(reply);
     }
 
-    /** Adds the reply of an atomic command together with its changes and messages, all in one entry. */
-    void add(Reply reply, ChangeSet changes, long bytes) {
+    /** Adds the replies of an atomic command or a run together with the changes and messages, all in one entry. */
+    void add(List<Reply> added, ChangeSet changes, long bytes) {
         if (!changes.cleared().isEmpty()) {
-            clear(reply, changes.cleared());
+            clear(added.getFirst(), changes.cleared());
             return;
         }
         int writes = 0;
@@ -152,7 +152,7 @@ final class RedisBatchLog implements ChangeSink {
             }
         }
         if (writes == 0 && changes.publications.isEmpty()) {
-            add(reply);
+            added.forEach(this::add);
             return;
         }
         if (conflicts
@@ -162,7 +162,7 @@ final class RedisBatchLog implements ChangeSink {
             openEntry.close();
         }
         addAll(changes, view, request);
-        add(reply);
+        added.forEach(this::add);
         changed = replies.size();
         changedBytes += bytes;
     }

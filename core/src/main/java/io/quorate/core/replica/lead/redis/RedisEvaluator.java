@@ -7,6 +7,7 @@ import io.quorate.core.key.Database;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.BlockingCommand;
 import io.quorate.core.redis.Budget;
+import io.quorate.core.redis.ChangeSet;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.DeclaredKeys;
 import io.quorate.core.redis.Errors;
@@ -17,6 +18,7 @@ import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisOutcome;
 import io.quorate.core.redis.Reply;
 import io.quorate.core.redis.SpaceUse;
+import io.quorate.core.redis.UsedKey;
 import io.quorate.core.replica.context.WorkerContext;
 import io.quorate.core.replica.evaluation.CommandEvaluator;
 import io.quorate.core.replica.evaluation.CommandEvaluator.Done;
@@ -36,6 +38,7 @@ import io.quorate.core.replica.lead.pipeline.Transaction;
 import io.quorate.core.replica.lead.pipeline.WriteLimits;
 import io.quorate.core.replica.limit.LimitedDatabase;
 import io.quorate.core.replica.lock.Claim;
+import io.quorate.core.replica.quorum.RelaxedReplies;
 import io.quorate.core.replica.resource.RedisRuntime;
 import io.quorate.core.replica.resource.RedisScheduler;
 import io.quorate.core.replica.response.Origin;
@@ -93,6 +96,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     private final RedisBatch request;
     private final CommandEngine.Scope scope;
     private final RedisScheduler scheduler;
+    private final CommandRuns runs;
 
     /** Set if the request is an attempt of a blocking command. */
     private Waiters.@Nullable Waiter waiter;
@@ -106,6 +110,9 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
 
     /** Whether the first atomic command has exceeded a short budget. */
     private boolean isLong;
+
+    /** Whether the last evaluation has done nothing that must be committed before its reply. */
+    private boolean isRelaxed;
 
     /** The result, once the request has been evaluated. */
     private @Nullable RedisBatchLog result;
@@ -125,6 +132,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         this.request = request;
         this.scope = scope;
         this.scheduler = scheduler;
+        this.runs = new CommandRuns(context, request, transaction == null);
     }
 
     /** Runs the request as an attempt of a blocking command, once it is its turn. */
@@ -157,6 +165,9 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         if (!log.replay()) {
             return new Next.Reject(Problem.SESSION_ENDED, "the gateway has abandoned this request");
         }
+        // What the atomic commands of an earlier attempt have used is unknown.
+        isRelaxed =
+                context.redis().config().isRelaxed(request.database()) && transaction == null && log.replies.isEmpty();
         // Without a whole chain of records it is unknown which atomic commands have run.
         boolean isReplayed = !view.hasMisses();
         long maxReplyBytes = request.writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
@@ -212,6 +223,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         Optional<KeyspaceEvents> offered = request.writes() ? KeyspaceEvents.offeredBy(log.next()) : Optional.empty();
         if (offered.isPresent()) {
             if (!view.hasMisses()) {
+                isRelaxed = false;
                 view.require(shared.notifications().update(offered.get()));
                 log.add(new Reply.Bulk(PubSubCodecV1.EVENTS.encode(events)));
             }
@@ -227,11 +239,32 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 || (mayBecomeLong() && context.redis().isLarge(log.next()))) {
             return view.hasMisses() ? Optional.empty() : Optional.of(runLong(log));
         }
-        running = log.next();
+        running = runs.next(log.replies.size());
+        view.caches = !runs.isOpen();
         view.omitStrings(this);
-        Optional<Next> wait = handle(shared.evaluator().evaluate(this, view, shared.budget()), log);
+        CommandEvaluator.Result evaluated = shared.evaluator().evaluate(this, view, shared.budget());
+        Optional<Next> wait = runs.accepts(evaluated) ? handle(evaluated, log) : Optional.empty();
+        isRelaxed = isRelaxed && staysRelaxed(shared.runtime().keyspace().changes());
         scheduler.charge(shared.evaluator().end());
         return wait;
+    }
+
+    /**
+     * A listing or a clear may reach into other databases. A message refers to the entry with its publisher's previous one,
+     * which must not be lost; the notifications of one partition are in order without that.
+     */
+    private boolean staysRelaxed(ChangeSet changes) {
+        Database database = request.database();
+        for (UsedKey used : changes.usedKeys) {
+            if (!RelaxedReplies.covers(database, used.storedKey())) {
+                return !context.rules.enforces(Rule.RELAXED_STAYS_IN_DATABASE);
+            }
+        }
+        return !view.hasListed()
+                && changes.cleared().isEmpty()
+                && (changes.publications.isEmpty()
+                        || (!database.isSharded()
+                                && changes.publications.stream().allMatch(KeyspaceEvents::includes)));
     }
 
     private Optional<Next> handle(CommandEvaluator.Result evaluated, RedisBatchLog log) {
@@ -304,7 +337,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         } else if (!limits.pressure.diskSpace().admits(done.spaceUse())) {
             log.add(Errors.of(Problem.DISK_FULL, limits.diskFull().detail()));
         } else if (request.attempt().isPresent()) {
-            log.add(done.reply(), done.changes(), shared.budget().changedBytes());
+            log.add(runs.close(done.reply()), done.changes(), shared.budget().changedBytes());
         } else {
             log.add(done.reply());
         }
@@ -325,6 +358,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
 
     /** Returns the first command of a request, in a form that can run off the event loop. */
     private LongRequests.Request detached(RedisBatchLog log, KeyspaceEvents published) {
+        isRelaxed = false;
         var reach = new CommandEngine.Scope(
                 scope.user(), scope.permissions(), scope.programs(), leader.ownsOnAnotherThread(), scope.numbering());
         var input = new LongEvaluation.Input(
@@ -409,6 +443,11 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
     }
 
     @Override
+    protected @Nullable Database onlyDatabase() {
+        return isRelaxed ? request.database() : null;
+    }
+
+    @Override
     protected long bytes() {
         return request.bytes();
     }
@@ -433,9 +472,16 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
                 ? 0
                 : Math.max(
                         leader.term().configuration.writeQuorum(), leader.term().acknowledgements(log.lastIndex()));
+        boolean isCommitted = log.lastIndex() <= leader.replica().commitIndex();
         RedisOutcome outcome = waiter != null && BlockingCommand.isNullReply(log.replies.getFirst())
                 ? new RedisOutcome.Blocked(waiter.ticket, waiter.nextAttempt, request.isRetry())
-                : new RedisOutcome.Done(log.replies, acks, log.publishedIndex(), request.isRetry());
+                : new RedisOutcome.Done(
+                        log.replies,
+                        acks,
+                        isCommitted ? log.publishedIndex() : 0,
+                        request.isRetry(),
+                        isCommitted ? 0 : leader.term().number,
+                        0);
         leader.replica().reply(origin, outcome);
     }
 

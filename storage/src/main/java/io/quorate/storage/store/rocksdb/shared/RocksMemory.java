@@ -35,7 +35,11 @@ public record RocksMemory(RocksSettings settings, LRUCache cache, WriteBufferMan
                 () -> Env.getDefault().setBackgroundThreads(compactions, Priority.LOW));
         var cache = new LRUCache(settings.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_CACHE_SHARE);
         var writeBuffers = new WriteBufferManager(settings.writeBufferBytes(), cache);
-        return new RocksMemory(settings, cache, writeBuffers, new RecordCache(settings.recordCacheBytes()));
+        return new RocksMemory(
+                settings,
+                cache,
+                writeBuffers,
+                new RecordCache(settings.recordCacheBytes(), settings.maxRecordCacheBytes()));
     }
 
     @Override
