@@ -54,6 +54,21 @@ class WaitCommandsTest {
         assertThat(cluster.writes).extracting(WriteRequest::acks).containsExactly(2);
     }
 
+    /** The second write is relaxed or durable. */
+    @ParameterizedTest
+    @CsvSource({"3", "0"})
+    void aLaterWriteOrARepeatedWaitDoesNotHideAnEarlierLeader(long laterTerm) {
+        for (long term : new long[] {2, laterTerm}) {
+            cluster.nextRuns.add(new RedisOutcome.Done(List.of(Reply.OK), 2, 0, false, term, 0));
+            connection.call("SET a v");
+        }
+
+        assertThat(connection.call("WAITAOF 1 1 0")).isEqualTo("*2 :0 :0");
+        assertThat(connection.call("WAIT 1 0")).isEqualTo(":0");
+        connection.call("SET a v");
+        assertThat(connection.call("WAIT 1 0")).isEqualTo(":1");
+    }
+
     @Test
     void aScriptWithoutDeclaredKeysIsWaitedFor() {
         connection.call("SELECT 1");

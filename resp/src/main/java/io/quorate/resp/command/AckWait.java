@@ -42,7 +42,6 @@ final class AckWait {
 
     private final Map<Integer, Optional<Bytes>> probeKeys = new HashMap<>();
     private WriteTracker writes;
-    private boolean mayHaveLost;
 
     /**
      * @param wanted the number of replicas, excluding the leader
@@ -83,7 +82,7 @@ final class AckWait {
     private void repeat() {
         probeEach(this::needsMoreAcks, () -> {
             if (remainingMillis() > 0
-                    && !mayHaveLost
+                    && !writes.mayHaveLost()
                     && gateway.disconnect.isOpen()
                     && (hasTimeout || !gateway.disconnect.isInputClosed())
                     && writes.all().stream().anyMatch(this::needsMoreAcks)) {
@@ -101,7 +100,7 @@ final class AckWait {
     }
 
     private long minAcks() {
-        return mayHaveLost
+        return writes.mayHaveLost()
                 ? 0
                 : writes.all().stream()
                         .mapToLong(WriteTracker.LastWrite::acks)
@@ -131,7 +130,7 @@ final class AckWait {
         long timeoutMillis = Math.min(remainingMillis(), gateway.settings.requestTimeoutMillis());
         gateway.write(request, timeoutMillis, outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
-                mayHaveLost |= !writes.applied(write.partition(), applied);
+                writes.applied(write.partition(), applied);
             } else if (!client.permissions().canRead(key)) {
                 probeKeys.remove(write.partition());
             }

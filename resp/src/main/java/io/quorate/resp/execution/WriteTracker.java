@@ -18,35 +18,41 @@ public final class WriteTracker {
     public record LastWrite(int partition, int acks, int replicas, int quorum) {}
 
     private final Map<Integer, LastWrite> byPartition = new HashMap<>();
-    /** The terms of the last writes, by partition, if they were acknowledged before their syncs. */
+    /** By partition, the term of the first write that was acknowledged before its sync, until a commit confirms it. */
     private final Map<Integer, Long> relaxedTerms = new HashMap<>();
 
     private Optional<Publication.Predecessor> lastPublished = Optional.empty();
     private boolean hasWritten;
+    private boolean mayHaveLost;
 
-    /** Returns whether a write has been tracked since the last call. */
+    /** Returns whether a write has been tracked since the last call, or a relaxed one is still unconfirmed. */
     public boolean takeHasWritten() {
-        boolean result = hasWritten;
+        boolean result = hasWritten || mayHaveLost || !relaxedTerms.isEmpty();
         hasWritten = false;
         return result;
     }
 
-    /** Returns false if a power failure may have lost the last relaxed write, because this one has another leader. */
-    public boolean applied(int partition, Outcome.Applied write) {
+    /**
+     * Whether a power failure may have lost a relaxed write, because its leader was replaced. That holds until the
+     * connection has been told so, and writes again.
+     */
+    public boolean mayHaveLost() {
+        return mayHaveLost;
+    }
+
+    public void applied(int partition, Outcome.Applied write) {
         byPartition.put(partition, new LastWrite(partition, write.acks(), write.replicas(), write.quorum()));
         Long term = relaxedTerms.remove(partition);
-        return term == null || term == write.revision().term();
+        mayHaveLost |= term != null && term != write.revision().term();
     }
 
     void track(int partition, RedisOutcome outcome, ClusterMap map) {
         if (outcome instanceof RedisOutcome.Done done) {
             if (done.acks() > 0) {
-                applied(partition, done.relaxedTerm() == 0 ? done.acks() : 0, map);
                 if (done.relaxedTerm() != 0) {
-                    relaxedTerms.put(partition, done.relaxedTerm());
-                } else if (!relaxedTerms.isEmpty()) {
-                    relaxedTerms.remove(partition);
+                    relaxedTerms.putIfAbsent(partition, done.relaxedTerm());
                 }
+                applied(partition, done.acks(), map);
             }
             if (done.publishedIndex() > 0) {
                 lastPublished = Optional.of(new Publication.Predecessor(partition, done.publishedIndex()));
@@ -58,7 +64,9 @@ public final class WriteTracker {
         return lastPublished;
     }
 
-    public void applied(int partition, int acks, ClusterMap map) {
+    public void applied(int partition, int reportedAcks, ClusterMap map) {
+        int acks = relaxedTerms.containsKey(partition) ? 0 : reportedAcks;
+        mayHaveLost &= hasWritten;
         hasWritten = true;
         LastWrite last = byPartition.get(partition);
         if (last == null
