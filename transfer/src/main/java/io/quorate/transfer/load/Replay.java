@@ -131,6 +131,9 @@ final class Replay {
         long earlierKeys = keys;
         List<Item> definitions = new ArrayList<>();
         if (bulk.isEmpty() || !read(part, definitions, bulk.get()::run)) {
+            if (bulk.isPresent()) {
+                LOG.info("Loading: reading {} again, for the keys that could not be loaded in bulk", file);
+            }
             keys = earlierKeys;
             definitions.clear();
             read(part, definitions, source -> {

@@ -2,6 +2,7 @@ package io.quorate.cli.command.admin;
 
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.Output;
+import io.quorate.core.cluster.Durability;
 import io.quorate.http.controller.AdminApi;
 import io.quorate.http.controller.AdminApi.SettingsUpdate;
 import io.quorate.node.config.Setting;
@@ -27,16 +28,14 @@ public final class ConfigCommand extends AdminCommand {
 
     private static void print(AdminApi.Settings settings, Output out) {
         out.print(
-                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s%nPARTITIONER=%s%s%s"
+                "PARTITIONS=%s%nREPLICAS=%s%nWRITE_QUORUM=%s%nSECURITY=%s%nPARTITIONER=%s%nDURABILITY=%s%s"
                         .formatted(
                                 settings.partitions(),
                                 settings.replicas(),
                                 settings.writeQuorum(),
                                 settings.security(),
                                 settings.partitioner(),
-                                settings.durability()
-                                        .map("%nDURABILITY=%s"::formatted)
-                                        .orElse(""),
+                                settings.durability().orElse(Durability.DURABLE.label()),
                                 settings.redis().map(ConfigCommand::lines).orElse("")),
                 settings);
         if (!out.isJson()) {

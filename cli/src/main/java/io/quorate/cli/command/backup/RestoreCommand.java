@@ -133,6 +133,11 @@ public final class RestoreCommand extends RemoteCommand {
             if (isFull) {
                 operations.restore(BackupSecretOptions.absolute(target), point.location());
                 out.print("restored to " + point.time(), BackupTargetCommands.json(point));
+                point.point()
+                        .redis()
+                        .filter(RedisConfig::hasRelaxed)
+                        .ifPresent(redis -> out.note(
+                                "As in the backup, these databases are relaxed: " + redis.relaxedRanges() + "."));
                 catalog.latestRedisConfig()
                         .filter(latest -> point.point().redis().isEmpty()
                                 && !latest.limits().isEmpty())
