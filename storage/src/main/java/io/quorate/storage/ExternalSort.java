@@ -35,8 +35,7 @@ public final class ExternalSort implements AutoCloseable {
     /** Yields keys and values in turn. A large value thus takes memory only when its key is the least. */
     public interface Cursor {
         /** Returns null at the end. */
-        @Nullable
-        Bytes nextKey();
+        @Nullable Bytes nextKey();
 
         Bytes value();
     }

@@ -22,8 +22,7 @@ final class PageBuffer {
         boolean isChanged;
 
         /** The key from which the page was read, unless it will get another. */
-        @Nullable
-        Bytes key;
+        @Nullable Bytes key;
 
         Slot(Page page, @Nullable Bytes key) {
             this.page = page;
@@ -88,14 +87,12 @@ final class PageBuffer {
         return evictable == null;
     }
 
-    @Nullable
-    Page tryRead(long number) {
+    @Nullable Page tryRead(long number) {
         return tryRead(number, true);
     }
 
     /** @param readsChunks false to treat a page that is stored in chunks as unavailable */
-    @Nullable
-    Page tryRead(long number, boolean readsChunks) {
+    @Nullable Page tryRead(long number, boolean readsChunks) {
         Slot slot = slots().get(number);
         slot = slot == null ? load(number, readsChunks) : slot;
         if (slot == null) {
@@ -111,8 +108,7 @@ final class PageBuffer {
     }
 
     /** Like {@link #tryRead}, for a walk over many pages. Where memory is bounded, they displace no others. */
-    @Nullable
-    Page tryReadOnce(long number) {
+    @Nullable Page tryReadOnce(long number) {
         if (keepsAll() || slots().containsKey(number)) {
             return tryRead(number);
         }

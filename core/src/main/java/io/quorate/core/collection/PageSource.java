@@ -19,8 +19,7 @@ public interface PageSource {
     }
 
     /** Returns a page's content; null if it is not available now, or if the caller has read too much. */
-    @Nullable
-    Bytes read(CollectionType type, Bytes pageKey);
+    @Nullable Bytes read(CollectionType type, Bytes pageKey);
 
     /** Like {@link #read}, for a page that is not worth caching. Only a source with {@link Bounds} is asked. */
     default @Nullable Bytes readOnce(CollectionType type, Bytes pageKey) {

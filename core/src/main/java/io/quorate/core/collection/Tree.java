@@ -49,8 +49,7 @@ public final class Tree {
         final List<Item> items;
         int removed;
 
-        @Nullable
-        Bytes previous;
+        @Nullable Bytes previous;
 
         boolean isFirst = true;
         boolean isLast = true;

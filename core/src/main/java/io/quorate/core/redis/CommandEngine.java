@@ -93,8 +93,7 @@ public interface CommandEngine {
     }
 
     /** Returns null for a command that is unknown, or one of the {@link InternalCommands}. It does not allocate. */
-    @Nullable
-    Signature signature(Arguments command);
+    @Nullable Signature signature(Arguments command);
 
     /** Returns empty if the command does not wait, or if its timeout is invalid. */
     Optional<BlockingCommand> blocking(Arguments command);

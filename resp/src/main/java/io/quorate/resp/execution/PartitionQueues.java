@@ -127,11 +127,9 @@ public final class PartitionQueues {
 
     /** A linked list of calls without a reply. Its first calls are the part in flight. */
     private final class PartitionQueue extends BatchPart {
-        @Nullable
-        Call head;
+        @Nullable Call head;
 
-        @Nullable
-        Call tail;
+        @Nullable Call tail;
 
         /** The size of the replies that were discarded for lack of memory, until their calls have run again. */
         long discardedBytes;

@@ -40,8 +40,7 @@ final class SegmentAllocator {
     }
 
     /** Removes and returns the preallocated segment, or returns null if none is ready. */
-    @Nullable
-    OpenSegment take() {
+    @Nullable OpenSegment take() {
         return ready.getAndSet(null);
     }
 

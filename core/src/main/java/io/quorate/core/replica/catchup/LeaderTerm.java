@@ -84,8 +84,7 @@ public final class LeaderTerm {
     }
 
     /** Returns the progress of a member or learner, or null if it is neither. */
-    @Nullable
-    public Progress find(Member member) {
+    @Nullable public Progress find(Member member) {
         for (Progress progress : members) {
             if (progress.member.equals(member)) {
                 return progress;

@@ -57,8 +57,7 @@ public final class Progress {
     public long leaseSentNanos = Rules.NEVER;
 
     /** The transfer in progress; non-null exactly in SNAPSHOT mode. */
-    @Nullable
-    public SnapshotSender snapshot;
+    @Nullable public SnapshotSender snapshot;
     /** Retains log entries for the peer while it receives a snapshot or lags. */
     public Retention.@Nullable Pin pin;
     /** The size to request for the next pin after the last one overflowed; otherwise 0. */

@@ -53,8 +53,7 @@ public abstract sealed class WorkerContext permits MutableContext {
     boolean isRegistered;
     Pressure pressure = Pressure.LIGHT;
 
-    @Nullable
-    Map<Integer, LogPosition> backedUp;
+    @Nullable Map<Integer, LogPosition> backedUp;
 
     private RoundId round = RoundId.NONE;
     private Durabilities durability = Durabilities.NONE;

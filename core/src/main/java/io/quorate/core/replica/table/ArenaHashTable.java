@@ -109,8 +109,7 @@ final class ArenaHashTable {
     }
 
     /** The key's state, which a later {@link #put} may overwrite; null if it has none. */
-    @Nullable
-    Bytes get(Bytes key) {
+    @Nullable Bytes get(Bytes key) {
         if (size == 0) {
             return null;
         }
