@@ -53,13 +53,11 @@ class AotCacheIT {
         try (Programs programs = new Programs()) {
             programs.start(
                     "server",
-                    Map.of("QUORATE_JAVA_OPTS", "-Xlog:class+init=info:file=init.log"),
+                    Map.of("QUORATE_JAVA_OPTS", ""),
                     Programs.words(
                             "quorate serve --data-dir data --port %d --redis-port %d".formatted(port, port + 2)));
 
-            // The samples of JSON come last in a pass, and link pattern switches.
-            Programs.eventually(() -> assertThat(Files.readString(programs.directory.resolve("init.log")))
-                    .containsPattern("redis/json/.* by thread \"warm-up\""));
+            Programs.eventually(() -> assertThat(programs.printed("server")).contains("Warmed up"));
 
             try (RedisConnection connection = new RedisConnection(port + 2)) {
                 assertThat(connection.call("INFO", "everything"))
