@@ -156,14 +156,14 @@ final class CanonicalReplies {
                 .deeply(CanonicalReplies::wording);
         return switch (name) {
             case "EVAL" -> command.contains(RandomCollectionSteps.SCRIPT) ? ofScript(command, reply) : reply;
-            case "HKEYS", "HVALS", "SMEMBERS", "SUNION", "SINTER", "SDIFF" -> sorted(reply, 1);
+            case "KEYS", "HKEYS", "HVALS", "SMEMBERS", "SUNION", "SINTER", "SDIFF" -> sorted(reply, 1);
             // Redis compares strings only up to a zero byte.
             case "SORT", "SORT_RO" ->
                 reply.deeply(node -> node.withText(node.text().replace("\0", "")));
             case "TTL", "HTTL", "EXPIRETIME", "HEXPIRETIME" ->
                 reply.deeply(node -> node.type() == ':' ? node.withText(node.text() + " s") : node);
             case "HGETALL" -> sorted(reply, 2);
-            case "SSCAN" -> reply.withItem(1, items -> sorted(items, 1));
+            case "SCAN", "SSCAN" -> reply.withItem(1, items -> sorted(items, 1));
             case "HSCAN", "ZSCAN" ->
                 reply.withItem(
                         1,

@@ -26,7 +26,7 @@ public final class LeaderMonitor {
 
     private static final int PARTITIONS_PER_LEAD_TIMEOUT = 1_024;
 
-    /** How long a degraded leader stays if it has won the election that was to replace it. */
+    /** How long a leader stays that has won the election to replace it, if it was degraded by then. */
     private static final long DEGRADED_RETRY_MILLIS = 30_000;
 
     private final ClusterState state;
@@ -51,6 +51,8 @@ public final class LeaderMonitor {
         Optional<String> failover = failoverReason(partition, elected.leader(), tracker, now);
         if (failover.isPresent()) {
             tracker.avoidNext(elected.leader());
+            tracker.degradedFailoverNanos = Optional.of(now.monotonicNanos())
+                    .filter(_ -> workers.degraded().contains(elected.leader().worker()));
             batch.startTerm(partition, tracker.termOnDisk, partition.configuration(), failover.get());
             return true;
         }
@@ -119,9 +121,11 @@ public final class LeaderMonitor {
         if (!workers.degraded().contains(leader.worker())) {
             return Optional.empty();
         }
-        boolean isDue = tracker.avoided.equals(Optional.of(leader))
-                ? now.hasElapsed(tracker.termSinceNanos, DEGRADED_RETRY_MILLIS)
-                : tracker.termIsOldEnough(now);
+        boolean isDue = tracker.termIsOldEnough(now)
+                && tracker.degradedFailoverNanos
+                        .filter(_ -> tracker.avoided.equals(Optional.of(leader)))
+                        .map(then -> now.hasElapsed(then, DEGRADED_RETRY_MILLIS))
+                        .orElse(true);
         boolean othersSuffice = partition.retained().stream()
                 .map(RetainedConfiguration::configuration)
                 .allMatch(each -> each.without(leader).stream()

@@ -60,6 +60,9 @@ public final class PartitionTracker {
     /** The leader that the proposed next term is to replace. */
     Optional<Member> avoidedNext = Optional.empty();
 
+    /** When the replacement of a degraded leader was last proposed. */
+    Optional<Long> degradedFailoverNanos = Optional.empty();
+
     /** The learners' combined progress at {@link #progressNanos}. */
     public long progress = -1;
 

@@ -30,8 +30,9 @@ class RecordCacheTest {
             assertThat(cached(40_000)).isBetween(25_000L, 31_000L);
 
             unusedByOthers.set(0);
-            Rocks.await(() -> cache.usage().bytes() <= 4 * MIB);
-            assertThat(cachedAfterReading(2_000)).isEqualTo(2_000);
+            // The shards shrink one after another, and discard their records as they do.
+            Rocks.await(() -> cache.usage().bytes() <= 4 * MIB && cachedAfterReading(2_000) == 2_000);
+            assertThat(cache.usage().limitBytes()).isEqualTo(4 * MIB);
         } finally {
             borrower.interrupt();
             borrower.join();
