@@ -1,4 +1,5 @@
 # One job is one cluster. Only its active controller reports workers and partitions, hence the sums.
+# Where the remedy depends on the cluster, it comes from quorate_finding, so it is the one that 'quorate status' prints.
 groups:
   - name: quorate
     rules:
@@ -16,7 +17,10 @@ groups:
         expr: sum by (job) (quorate_partitions_leaderless) > 0
         for: 15s
         labels: {severity: critical}
-        annotations: {summary: "Some partitions have no leader, so their keys are unavailable. Run 'quorate status' for the reason."}
+        annotations:
+          summary: >-
+            Some partitions have no leader, so their keys are unavailable.
+            {{ range printf "quorate_finding{job='%s',kind=~'down|partitions'}" $labels.job | query }}{{ .Labels.action }} {{ end }}
       - alert: QuorateSalvageAwaited
         expr: sum by (job) (quorate_salvage_awaited) > 0
         for: 1m
@@ -26,17 +30,26 @@ groups:
         expr: sum by (job) (quorate_workers_up) < sum by (job) (quorate_workers_registered)
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "A worker is down. Restart it, or remove it with 'quorate forget'."}
+        annotations:
+          summary: >-
+            A worker is down.
+            {{ range printf "quorate_finding{job='%s',kind=~'down'}" $labels.job | query }}{{ .Labels.action }} {{ end }}
       - alert: QuorateControllerDown
         expr: sum by (job) (quorate_controllers_up) < sum by (job) (quorate_controllers)
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "A controller is down."}
+        annotations:
+          summary: >-
+            A controller is down.
+            {{ range printf "quorate_finding{job='%s',kind=~'down|controller'}" $labels.job | query }}{{ .Labels.action }} {{ end }}
       - alert: QuorateUnderReplicated
         expr: sum by (job) (quorate_partitions_under_replicated) > 0
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "Some partitions are under-replicated. There may be too few workers."}
+        annotations:
+          summary: >-
+            Some partitions are under-replicated.
+            {{ range printf "quorate_finding{job='%s',kind=~'down|partitions'}" $labels.job | query }}{{ .Labels.action }} {{ end }}
       - alert: QuorateWorkerDegraded
         expr: quorate_worker_degraded > 0
         for: 1m
@@ -80,6 +93,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "More than 1% of HTTP key requests fail."}
+      - alert: QuorateCommandsRefused
+        expr: sum by (job, reason) (increase(quorate_redis_refusals_total[15m])) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "Commands that Redis would run are refused ({{ $labels.reason }}). 'quorate top' shows them with their clients."}
       - alert: QuorateBackupBehind
         expr: sum by (job) (quorate_backup_lag_seconds) > 60
         for: 5m

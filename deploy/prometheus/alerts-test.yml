@@ -22,12 +22,20 @@ tests:
       - {series: 'quorate_mirror_lag_seconds{job="q"}', values: 0+0x20 90+0x20}
       - {series: 'quorate_tls_certificate_end_time_seconds{job="q"}', values: 9000000+0x20 90000+0x20}
       - {series: 'quorate_open{job="q"}', values: 0+0x20 1+0x20}
+      - {series: 'quorate_redis_refusals_total{job="q",reason="unsupported"}', values: 0+0x20 1+1x20}
+      - {series: 'quorate_finding{job="q",kind="down",action="Start it again."}', values: _x21 1+0x20}
       - {series: 'quorate_http_requests_seconds_count{job="q",route="/kv",status="200"}', values: 0+1000x41}
       - {series: 'quorate_http_requests_seconds_count{job="q",route="/kv",status="503"}', values: 0+1x20 100+100x20}
     promql_expr_test:
       - {eval_time: 20m, expr: ALERTS, exp_samples: []}
       - {eval_time: 21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
-      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 18}]}
+      - {eval_time: 40m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 19}]}
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: QuorateWorkerDown
+        exp_alerts:
+          - exp_labels: {job: q, severity: warning}
+            exp_annotations: {summary: "A worker is down. Start it again. "}
   - name: only a database that cannot evict is too full
     interval: 1m
     input_series:

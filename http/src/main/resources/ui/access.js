@@ -16,7 +16,7 @@ const MODES = {
 };
 
 /**
- * @typedef {{ security: string, roles: Record<string, string[]>, users: Record<string, { roles: string[], password: boolean, oldPassword?: boolean }>,
+ * @typedef {{ security: string, roles: Record<string, string[]>, users: Record<string, { roles: string[], password: boolean, oldPassword?: boolean, disabled?: boolean }>,
  *   tokens: Record<string, { user: string, ends: string }> }} Access
  */
 
@@ -42,8 +42,8 @@ function Users({ access: { users, tokens } }) {
   return html`<${Card} title="Users" aside=${html`<p class="hint">Change them with <code>quorate user</code></p>`}>
     ${Object.keys(users).length === 0 ? html`<p class="muted">There are no users.</p>` : html`
       <${Table} label="Users" columns=${["User", "Roles", "Password", "Tokens and console logins"]}>
-        ${Object.entries(users).map(([name, { roles, password, oldPassword }]) => html`<tr>
-          <th scope="row">${name}</th><td>${roles.join(", ") || "none"}</td><td>${oldPassword ? "current and old" : password ? "set" : "none"}</td><td>${tokensOf(name)}</td>
+        ${Object.entries(users).map(([name, { roles, password, oldPassword, disabled }]) => html`<tr>
+          <th scope="row">${name}${disabled && html` <span class="warn-text">disabled</span>`}</th><td>${roles.join(", ") || "none"}</td><td>${oldPassword ? "current and old" : password ? "set" : "none"}</td><td>${tokensOf(name)}</td>
         </tr>`)}
       <//>`}
   <//>`;
@@ -56,7 +56,7 @@ function Roles({ roles, db, sharded }) {
       ${Object.entries(roles).map(([name, grants]) => html`<tr>
         <th scope="row">${name}</th>
         <td>${grants.map((grant) => html`<code class="grant"><${Text} text=${grant} /></code> `)}</td>
-        <td>${accessOf(rightsOf(grants, sharded).in(db)) ?? html`<span class="muted">no keys</span>`}</td>
+        <td>${grants.some((grant) => grant.startsWith("redis:")) ? "what its Redis rules allow" : accessOf(rightsOf(grants, sharded).in(db)) ?? html`<span class="muted">no keys</span>`}</td>
       </tr>`)}
     <//>
   <//>`;

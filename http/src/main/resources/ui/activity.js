@@ -1,10 +1,11 @@
-/** The Activity view: the hottest keys and partitions, the slowest recent requests, and transactions. */
+/** The Activity view: the hottest keys and partitions, the slowest and the refused requests, the largest keys, and transactions. */
 
 import { html } from "./vendor/htm-preact-standalone.js";
-import { clockTime, latency, rounded } from "./format.js";
+import { clockTime, dateTime, latency, rounded } from "./format.js";
+import { Largest } from "./largest.js";
 import { KeyName, keyOf, nameOf } from "./names.js";
 import { useOverview } from "./overview.js";
-import { Card, Table } from "./parts.js";
+import { Card, Table, Text } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
 import { hrefOf, keyHref } from "./route.js";
 
@@ -18,7 +19,8 @@ const MAX_LINKED_CHARS = 1_024;
  * @typedef {{ db?: number, key?: string, keyBase64?: string, partition: number, perSecond: number }} Hot
  * @typedef {{ db?: number, key?: string, keyBase64?: string, partition: number, timeMillis: number, operation: string, commands: number,
  *   gateway: string, leader: string, waitingMicros: number, retriedMicros: number, leaderMicros: number }} Slow
- * @typedef {{ keys: Hot[], partitions: Hot[], slowest: Slow[], unreported: string[] }} Activity
+ * @typedef {{ reason: string, command: string, detail: string, user: string, client: string, count: number, lastMillis: number }} Refusal
+ * @typedef {{ keys: Hot[], partitions: Hot[], slowest: Slow[], refused?: Refusal[], unreported: string[] }} Activity
  */
 
 /** @param {import("./overview.js").ViewProperties} properties */
@@ -26,7 +28,7 @@ export function ActivityView({ db, query }) {
   const path = `/admin/activity${query.has("only") ? `?db=${db}` : ""}`;
   /** @type {import("./poll.js").Polled<Activity>} */
   const polled = usePoll(() => getJson(path), POLL_MILLIS, [path]);
-  const { keys = [], partitions = [], slowest = [], unreported = [] } = polled.value ?? {};
+  const { keys = [], partitions = [], slowest = [], refused = [], unreported = [] } = polled.value ?? {};
   const period = html`<p class="hint">Sampled over 10 to 20 s</p>`;
   return html`<div class="wide state">
     <label class="check">
@@ -54,8 +56,38 @@ export function ActivityView({ db, query }) {
             ${slowest.map((slow) => html`<${SlowRow} slow=${slow} longest=${microsOf(slowest[0])} />`)}
           <//>`}
       <//>
+      <${Refusals} refused=${refused} />
+      <${Largest} key=${path} db=${query.has("only") ? db : undefined} />
       <${Transactions} />`}
   </div>`;
+}
+
+/** @type {Record<string, string>} */
+const REASONS = {
+  unsupported: "not supported",
+  limit: "beyond a limit",
+  crossslot: "spans partitions",
+  auth: "wrong password",
+  command: "command denied",
+  key: "key denied",
+  channel: "channel denied",
+};
+
+/** @param {{ refused: Refusal[] }} properties */
+function Refusals({ refused }) {
+  const hint = html`<p class="hint">What Redis would have run, and what a user was denied</p>`;
+  return html`<${Card} title="Refused commands" name="refused" aside=${hint}>
+    ${refused.length === 0 ? html`<p class="muted">No command was refused.</p>` : html`
+      <${Table} label="Refused commands" columns=${["Command", "Reason", "Detail", "User", "Client", "Count", "Last"]}>
+        ${refused.map(({ reason, command, detail, user, client, count, lastMillis }) => html`<tr>
+          <th scope="row"><${Text} text=${command} /></th>
+          <td class="nowrap">${REASONS[reason] ?? reason}</td>
+          ${[detail, user, client].map((text) => html`<td><${Text} text=${text} /></td>`)}
+          <td class="numbers">${count.toLocaleString()}</td>
+          <td class="nowrap numbers muted">${dateTime(lastMillis)}</td>
+        </tr>`)}
+      <//>`}
+  <//>`;
 }
 
 const TRANSACTION_COLUMNS = ["Worker", "Open", "Locked keys", "Waiting requests", "Oldest", "Completed", "Aborted", "Conflicts"];

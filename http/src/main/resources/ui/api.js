@@ -3,7 +3,9 @@
 import { shortened } from "./format.js";
 
 const TIMEOUT_MILLIS = 15_000;
-const COUNTING_MILLIS = 125_000;
+/** A node that hangs must not look healthy for long. */
+const STATUS_MILLIS = 3_000;
+export const COUNTING_MILLIS = 125_000;
 const PREVIEW_CHARS = 160;
 /** A longer URL is sent in the body of a request. */
 const MAX_URL_CHARS = 16_000;
@@ -78,12 +80,10 @@ export async function signIn(name, password) {
 
 /** Ends the session, if it has not ended yet, and answers who uses the page now. */
 export async function signOut() {
-  await request("/ui/api/sign-out", { method: "POST", headers: JSON_TYPE, body: "{}" }).catch((problem) => {
-    if (!isRefusal(problem)) {
-      throw problem;
-    }
-  });
-  return whoAmI();
+  // Any answer removes the cookie, also that of a node without an active controller.
+  const isEnded = await request("/ui/api/sign-out", { method: "POST", headers: JSON_TYPE, body: "{}" })
+    .then(() => true, (problem) => (problem.status ? isRefusal(problem) : Promise.reject(problem)));
+  return isEnded ? whoAmI() : { remains: true };
 }
 
 /** Whether somebody may not do something, or who they are is not known. */
@@ -152,7 +152,7 @@ export async function exactJson(response) {
 
 /** The cluster's document, or null when it is still the one with the tag. */
 export async function cluster(tag) {
-  const response = await ask("/ui/api/cluster", tag ? { headers: { "If-None-Match": tag } } : {});
+  const response = await ask("/ui/api/cluster", { headers: tag ? { "If-None-Match": tag } : {}, signal: AbortSignal.timeout(STATUS_MILLIS) });
   return response.status === 304 ? null : { tag: response.headers.get("ETag"), document: await response.json() };
 }
 

@@ -3,9 +3,10 @@
 import { html, render, useEffect, useMemo, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import { AccessView } from "./access.js";
 import { ActivityView } from "./activity.js";
+import { headlineOf, Outage } from "./advice.js";
 import * as api from "./api.js";
 import { BackupsView } from "./backups.js";
-import { decode, headlineOf, recount } from "./cluster.js";
+import { decode, recount } from "./cluster.js";
 import { DataView } from "./data.js";
 import { DatabaseSelector, selectedDatabase } from "./database.js";
 import { OverviewView } from "./overview.js";
@@ -54,6 +55,8 @@ function useCluster(monitor) {
     let timer;
     let stopped = false;
     let asking = false;
+    let heardMillis = Date.now();
+    let wasLost = false;
     const poll = async () => {
       if (asking) {
         return;
@@ -63,10 +66,16 @@ function useCluster(monitor) {
       try {
         const seen = await look(latest.current, monitor);
         latest.current = seen;
+        heardMillis = Date.now();
+        if (wasLost) {
+          await api.stillSignedIn();
+        }
+        wasLost = false;
         setState((before) => (before.seen === seen && before.lostSince === null ? before : { seen, lostSince: null }));
       } catch (problem) {
         if (!api.isRefusal(problem)) {
-          setState((before) => ({ ...before, lostSince: before.lostSince ?? Date.now(), problem }));
+          wasLost = true;
+          setState((before) => ({ ...before, lostSince: heardMillis, problem }));
         }
       }
       asking = false;
@@ -126,13 +135,13 @@ function Page({ session, onSession }) {
       headline=${headline} views=${VIEWS.filter(({ isAllowed }) => isAllowed(rights))} view=${view}>
       <${Account} session=${session} onChange=${onSession} />
     <//>
-    ${lostSince !== null && html`<${Lost} since=${lostSince} problem=${problem} stale=${cluster !== undefined} />`}
+    ${lostSince !== null && html`<${Lost} since=${lostSince} problem=${problem} cluster=${cluster} />`}
     ${cluster?.controller.open && html`<p class="limits warn-text">
       Authentication is not required: anyone who can reach this cluster can read and change everything. See <code>docs/security.md</code>.
     </p>`}
     ${db !== undefined && html`<${Limits} db=${db} rights=${rights} />`}
     <main id="content" tabindex="-1" class="is-${view?.title.toLowerCase()} ${lostSince === null ? "" : "stale"}">
-      ${obstacle ? html`<div class="wide empty">${obstacle}</div>` : html`<${view.View} db=${db} cluster=${cluster} workers=${workers} rights=${rights} query=${query} />`}
+      ${obstacle ? html`<div class="wide empty">${obstacle}</div>` : html`<${view.View} db=${db} cluster=${cluster} isStale=${lostSince !== null} workers=${workers} rights=${rights} query=${query} />`}
     </main>`;
 }
 
@@ -162,7 +171,7 @@ function Header({ cluster, selector, headline, views, view, children }) {
 }
 
 /** The time goes on without an answer, so this counts by itself. */
-function Lost({ since, problem, stale }) {
+function Lost({ since, problem, cluster }) {
   const [now, setNow] = useState(Date.now());
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), POLL_MILLIS);
@@ -170,9 +179,8 @@ function Lost({ since, problem, stale }) {
   }, []);
   const seconds = Math.max(0, Math.round((now - since) / 1000));
   return html`<div class="banner" role="alert">
-    <p><b>${problem?.status ? problem.detail || problem.title : "This controller is not responding."}</b>
-      ${" "}Workers keep serving reads and writes, but there is no failover without an active controller.</p>
-    <p aria-live="off">${stale ? `The data shown is ${seconds} s old. ` : ""}Retrying every second.</p>
+    <${Outage} cluster=${cluster} problem=${problem} />
+    <p aria-live="off">${cluster ? `The data shown is ${seconds} s old. ` : ""}Retrying every second.</p>
   </div>`;
 }
 

@@ -1,4 +1,4 @@
-/** The cluster's document, taken apart for the page: each partition's condition, one colour and one sentence for all. */
+/** The cluster's document, taken apart for the page: each partition's condition. */
 
 /** Beyond so many entries behind its leader a replica is shown as lagging. */
 export const LAGGING_ENTRIES = 100;
@@ -125,36 +125,4 @@ export function conditionsOf({ partitions, summary }, before, nowMillis) {
     return condition;
   });
   return { conditions, counts, since };
-}
-
-/** Green when nothing needs anybody, red when keys cannot be written. */
-export function headlineOf({ counts, summary, workers }) {
-  if (summary.workersRegistered === 0 || summary.partitions === 0) {
-    return { tone: "busy", text: summary.workersRegistered === 0 ? "Waiting for workers" : "Waiting for enough workers" };
-  }
-  if (counts.unwritable > 0) {
-    return { tone: "bad", text: `${partitions(counts.unwritable)} not writable` };
-  }
-  if (counts.under > 0) {
-    return { tone: "warn", text: `${partitions(counts.under)} under-replicated` };
-  }
-  const missing = workers.find(({ status }) => status === "down") ?? workers.find(({ status }) => status === "suspected");
-  if (missing) {
-    return { tone: "warn", text: `${missing.id} is ${missing.status === "down" ? "down" : "suspected"}` };
-  }
-  const degraded = workers.find((worker) => worker.degraded);
-  if (degraded) {
-    return { tone: "warn", text: `${degraded.id} is degraded` };
-  }
-  const skewed = workers.find(({ clockSkewMillis }) => Math.abs(clockSkewMillis) >= SKEW_WARNING_MILLIS);
-  if (skewed) {
-    return { tone: "warn", text: `Clock skew on ${skewed.id}` };
-  }
-  return counts.changing > 0
-    ? { tone: "busy", text: `Reconfiguring ${partitions(counts.changing)}` }
-    : { tone: "good", text: `All ${partitions(counts.healthy)} healthy` };
-}
-
-function partitions(count) {
-  return `${count.toLocaleString()} ${count === 1 ? "partition" : "partitions"}`;
 }

@@ -1,9 +1,10 @@
 /** A worker's disk and cache use, as cells of the table of workers. */
 
 import { html } from "./vendor/htm-preact-standalone.js";
-import { DISK_WARNING_SHARE, diskShare } from "./advice.js";
 import { byteSize } from "./format.js";
 import { span } from "./parts.js";
+
+const DISK_WARNING_SHARE = 0.9;
 
 /** @param {{ id: string, overview?: import("./overview.js").Overview }} properties */
 export function DiskCells({ id, overview }) {
@@ -13,7 +14,7 @@ export function DiskCells({ id, overview }) {
   }
   const { sample, ageMillis } = last;
   const { bytes, limitBytes } = sample.cache ?? { bytes: 0, limitBytes: 0 };
-  const share = diskShare(sample);
+  const share = sample.freeBytes < 0 || sample.totalBytes === 0 ? 0 : 1 - sample.freeBytes / sample.totalBytes;
   const isFull = share >= DISK_WARNING_SHARE || overview.diskLow.includes(id);
   return html`
     <td class="nowrap numbers" title="And ${byteSize(sample.logBytes)} of write-ahead log">${byteSize(sample.storedBytes)}</td>

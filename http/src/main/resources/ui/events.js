@@ -2,6 +2,7 @@
 
 import { html, useEffect, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
+import { dateTime } from "./format.js";
 import { Card } from "./parts.js";
 
 const POLL_MILLIS = 2_000;
@@ -18,11 +19,9 @@ export function Events() {
   return html`<${Card} title="Events" name="events" aside=${html`<p class="hint">Newest first</p>`}>
     <ul tabindex="0" aria-label="Events">
       ${events.toReversed().map(({ time, kind, what, why }) => html`<li class="is-${kind}">
-        <time class="muted numbers nowrap" datetime=${time} title=${time}>${when(new Date(time))}</time>
+        <time class="muted numbers nowrap" datetime=${time} title=${time}>${dateTime(time)}</time>
         <span>${what}${why && html`<span class="muted">: ${why}</span>`}</span>
       </li>`)}
     </ul>
   <//>`;
 }
-
-const when = (date) => (date.toDateString() === new Date().toDateString() ? date.toLocaleTimeString() : date.toLocaleString());

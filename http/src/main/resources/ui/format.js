@@ -16,10 +16,19 @@ export function byteSize(bytes) {
 export const latency = (micros) => (micros < 1e6 ? `${rounded(micros / 1e3)} ms` : `${rounded(micros / 1e6)} s`);
 
 /** @param {number} millis */
-export const clockTime = (millis) => new Date(millis).toLocaleTimeString();
+export const clockTime = (millis) => new Date(millis).toLocaleTimeString(undefined, { timeZoneName: "short" });
 
-/** @param {number | string} time */
-export const dateTime = (time) => new Date(time).toLocaleString();
+/**
+ * The local time with its offset, as `quorate restore --at` accepts it.
+ *
+ * @param {number | string} time
+ */
+export function dateTime(time) {
+  const aheadMinutes = -new Date(time).getTimezoneOffset();
+  const local = new Date(new Date(time).getTime() + 60_000 * aheadMinutes).toISOString();
+  const offset = new Date(60_000 * Math.abs(aheadMinutes)).toISOString().slice(11, 16);
+  return `${local.slice(0, 10)} ${local.slice(11, 19)} ${aheadMinutes < 0 ? "-" : "+"}${offset}`;
+}
 
 /**
  * @param {number} count

@@ -8,13 +8,15 @@ import { OtherDatabase } from "./database.js";
 import { Deletion } from "./deletion.js";
 import { Editor } from "./editor.js";
 import { ElementEditor } from "./element-editor.js";
+import { dateTime } from "./format.js";
 import { covers, KeyName, nameOf } from "./names.js";
-import { Card, Facts, Failure, Results, TimeLeft, useRequest } from "./parts.js";
-import { PollStatus, usePoll } from "./poll.js";
+import { Card, Facts, Failure, Results, Text, TimeLeft, useRequest } from "./parts.js";
+import { getJson, PollStatus, usePoll } from "./poll.js";
 import { TtlEditor } from "./ttl.js";
 
 const POLL_MILLIS = 2_000;
 const MAX_FILE_NAME_CHARS = 100;
+const DAY_MILLIS = 86_400_000;
 
 /** @typedef {import("./editor.js").Version} Version */
 /** @typedef {import("./names.js").Key} Key */
@@ -65,11 +67,34 @@ export function KeyPanel({ db, name, rights, closeHref, changes, onChanged }) {
         <button type="button" disabled=${disabled} onClick=${() => begin(TtlEditor)}>Set TTL…</button>
         <button type="button" class="quiet" disabled=${disabled} onClick=${() => begin(Deletion, { revision })}>Delete…</button>`}
     </p>`}
+    ${version !== undefined && !action && rights.monitor && typeof name === "string" && html`<${PastValues} db=${db} name=${name} />`}
     <${Results}>
       ${state.problem && html`<${Failure} problem=${state.problem} />`}
       ${state.value && html`<p class="notice good">${state.value}</p>`}
     <//>
   <//>`;
+}
+
+/** @param {string} text */
+const quoted = (text) => `'${text.replaceAll("'", "'\\''")}'`;
+
+/**
+ * Only the command line reads a backup.
+ *
+ * @param {{ db: number, name: string }} properties
+ */
+function PastValues({ db, name }) {
+  const [state, run] = useRequest();
+  const backup = state.value?.status.backup;
+  const key = `--key=${quoted(name)}`;
+  return html`<details onToggle=${() => run(() => getJson("/ui/api/backup"))}>
+    <summary>Past values</summary>
+    ${state.problem && html`<${Failure} problem=${state.problem} />`}
+    ${state.value && !backup && html`<p class="muted">Past values are kept by a backup, and none is running.</p>`}
+    ${backup && html`<p>The first command lists them. The second shows what a restore to a time would change, and restores without <code>--dry-run</code>.</p>
+      <p><code><${Text} text="quorate history --db ${db} -- ${quoted(name)}" /></code></p>
+      <p><code><${Text} text="quorate restore ${quoted(backup.target)} --db ${db} ${key} --at ${quoted(dateTime(Date.now() - DAY_MILLIS))} --overwrite --dry-run" /></code></p>`}
+  </details>`;
 }
 
 /** @param {Version} version */

@@ -1,7 +1,7 @@
 /** The first view: whether all is well, the traffic of the last hour, and forms to try a key. */
 
 import { html, useState } from "./vendor/htm-preact-standalone.js";
-import { backupAdvice, clusterAdvice, nodeAdvice } from "./advice.js";
+import { Advice } from "./advice.js";
 import { events } from "./api.js";
 import { Chart } from "./chart.js";
 import { Copies } from "./copies.js";
@@ -9,15 +9,14 @@ import { byteSize, latency, rounded } from "./format.js";
 import { Card, span } from "./parts.js";
 import { getJson, PollStatus, usePoll } from "./poll.js";
 import { ReadKey } from "./read.js";
-import { hrefOf } from "./route.js";
 import { firstPrefixOf } from "./session.js";
 import { FigureList, Workers } from "./status.js";
 import { WriteKey } from "./write.js";
 
 const POLL_MILLIS = 5_000;
 
-/** Most urgent first. */
-const TONES = ["bad", "warn", "busy"];
+/** A worker that is back this soon has not failed. */
+const BRIEF_MILLIS = 3_000;
 
 /**
  * @typedef {{ atMillis: number, requests: number, errors: number, p50Micros: number, p99Micros: number, maxMicros: number,
@@ -31,13 +30,14 @@ const TONES = ["bad", "warn", "busy"];
  *   certificateEndMillis?: number }} Overview
  * @typedef {{ standalone: string | null, sentinel: string | null, cluster: string | null }} RedisEndpoints
  * @typedef {{ id: string, address: string, zone: string, status: string, clockSkewMillis: number, holds: number, redis?: RedisEndpoints,
- *   degraded?: string, sharing?: string }} Worker
+ *   degraded?: string, voter?: boolean }} Worker
  * @typedef {{ workers: Worker[], partitions: { detail: string }[], conditions: string[], counts: Record<string, number>,
- *   summary: Record<string, number>, controller: { id: string }, partitioner?: string, survival?: Survival }} Cluster
+ *   summary: Record<string, number>, controller: { id: string }, partitioner?: string, survival?: Survival,
+ *   verdict: import("./advice.js").Verdict, consoles: { id: string, address: string }[] }} Cluster
  * @typedef {{ text: string, available: { nodes: number, machines: number } }} Survival
  * @typedef {{ in: (db: number) => { reads: string[], writes: string[] }, databases: number[], mayWrite: boolean, sharded?: number,
  *   monitor: boolean, admin: boolean }} Rights
- * @typedef {{ db: number, cluster?: Cluster, workers: Worker[], query: URLSearchParams, rights: Rights }} ViewProperties
+ * @typedef {{ db: number, cluster?: Cluster, isStale: boolean, workers: Worker[], query: URLSearchParams, rights: Rights }} ViewProperties
  *   Only a view that needs no database may be shown without `db`.
  */
 
@@ -45,7 +45,7 @@ const TONES = ["bad", "warn", "busy"];
 export const useOverview = () => usePoll(() => getJson("/ui/api/overview"), POLL_MILLIS);
 
 /** @param {ViewProperties} properties */
-export function OverviewView({ db, cluster, workers, rights }) {
+export function OverviewView({ db, cluster, isStale, workers, rights }) {
   const [touched, setTouched] = useState(null);
   const [written, setWritten] = useState(null);
   const onChanged = (/** @type {import("./names.js").Key} */ key) => setTouched({ key });
@@ -61,23 +61,20 @@ export function OverviewView({ db, cluster, workers, rights }) {
   </div>`;
   const copies = db !== undefined && html`<${Copies} db=${db} workers=${workers} partitions=${cluster?.partitions} prefix=${prefix} wanted=${touched} />`;
   return rights.monitor
-    ? html`<${Monitored} cluster=${cluster} forms=${forms} copies=${copies} />`
+    ? html`<${Monitored} cluster=${cluster} isStale=${isStale} forms=${forms} copies=${copies} />`
     : html`${forms}<div class="state">${copies}</div>`;
 }
 
-/** @param {{ cluster?: Cluster, forms: unknown, copies: unknown }} properties */
-function Monitored({ cluster, forms, copies }) {
+/** @param {{ cluster?: Cluster, isStale: boolean, forms: unknown, copies: unknown }} properties */
+function Monitored({ cluster, isStale, forms, copies }) {
   const polled = useOverview();
   const backup = usePoll(() => getJson("/ui/api/backup"), POLL_MILLIS).value?.status;
   const overview = polled.value;
-  const advice = cluster && overview && backup &&
-    [...clusterAdvice(cluster), ...backupAdvice(backup), ...nodeAdvice(overview, cluster.controller.id)]
-      .sort((one, other) => TONES.indexOf(one.tone) - TONES.indexOf(other.tone));
   return html`
     <div class="wide summary">
-      ${advice && !polled.problem && html`<${AdviceList} advice=${advice} hasBackup=${Boolean(backup.backup)} />`}
+      ${cluster && backup && !isStale && html`<${Advice} verdict=${cluster.verdict} hasBackup=${Boolean(backup.backup)} />`}
       ${cluster && html`<${FigureList} figures=${figuresOf(cluster, overview, backup)} />`}
-      ${cluster?.survival && !polled.problem && html`<p class="notice survival ${cluster.survival.available.machines > 0 ? "good" : ""}">${cluster.survival.text}</p>`}
+      ${cluster?.survival && !isStale && html`<p class="notice survival ${cluster.survival.available.machines > 0 ? "good" : ""}">${cluster.survival.text}</p>`}
     </div>
     ${forms}
     <div class="state ${forms ? "" : "wide"}">
@@ -87,25 +84,12 @@ function Monitored({ cluster, forms, copies }) {
     </div>`;
 }
 
-/** @param {{ advice: import("./advice.js").Advice[], hasBackup: boolean }} properties */
-function AdviceList({ advice, hasBackup }) {
-  return html`<ul class="advice" aria-label="Health">
-    ${advice.length === 0 && html`<li class="notice good">
-      <b>Everything is fine.</b> All workers are up, and every partition has all its replicas.
-      ${!hasBackup && html` There is <a href=${hrefOf("backups")}>no backup</a>.`}
-    </li>`}
-    ${advice.map(({ tone, what, action, view }) => html`<li class="notice ${tone}">
-      <b>${what}</b> ${action} ${view && html`<a href=${hrefOf(view)}>Details</a>`}
-    </li>`)}
-  </ul>`;
-}
-
 /**
  * @param {Cluster} cluster
  * @param {Overview} [overview]
  * @param {import("./backups.js").Status} [status]
  */
-function figuresOf({ summary, counts }, overview, status) {
+function figuresOf({ summary, counts, verdict }, overview, status) {
   const last = overview?.points.at(-1);
   const current = overview && last && overview.nowMillis - last.atMillis < 3 * overview.intervalMillis ? last : undefined;
   const samples = Object.values(overview?.workers ?? {}).filter(({ ageMillis }) => ageMillis < 2 * (overview?.intervalMillis ?? 0));
@@ -119,7 +103,7 @@ function figuresOf({ summary, counts }, overview, status) {
     {
       name: "Newest restore point",
       value: backup?.newest ? `${span(backup.lagMillis)} ago` : status ? "none" : "–",
-      tone: status && backupAdvice(status)[0]?.tone,
+      tone: verdict.findings.find(({ kind }) => kind === "backup")?.severity,
     },
   ];
 }
@@ -142,7 +126,10 @@ function Traffic({ polled }) {
   const overview = polled.value;
   /** @type {{ time: string, kind: string, who: string, what: string }[]} */
   const recent = usePoll(events, POLL_MILLIS).value ?? [];
-  const marks = recent.filter(({ kind }) => kind === "suspected").map(({ time, who, what }) => ({ atMillis: Date.parse(time), label: `${who} ${what.endsWith("degraded") ? "degraded" : "failed"}` }));
+  const lasted = (/** @type {typeof recent[0]} */ { time, who }) =>
+    !recent.some((later) => later.kind === "back" && later.who === who && later.time >= time && Date.parse(later.time) - Date.parse(time) < BRIEF_MILLIS) &&
+    (overview?.nowMillis ?? 0) - Date.parse(time) >= BRIEF_MILLIS;
+  const marks = recent.filter((event) => event.kind === "suspected" && lasted(event)).map(({ time, who, what }) => ({ atMillis: Date.parse(time), label: `${who} ${what.endsWith("degraded") ? "degraded" : "failed"}` }));
   const hint = overview?.points.length === 0 ? "The first point takes a few seconds" : "HTTP and Redis, up to one hour";
   return html`<${Card} title="Traffic" name="traffic" aside=${html`<p class="hint">${hint}</p>`}>
     <${PollStatus} polled=${polled} />

@@ -14,7 +14,7 @@ export function useSession() {
   const [session, setSession] = useState(null);
   const become = (next) =>
     setSession((before) => {
-      const after = next ?? { ended: before?.user ?? before?.ended };
+      const after = next ?? (before?.remains ? before : { ended: before?.user ?? before?.ended });
       return JSON.stringify(after) === JSON.stringify(before) ? before : after;
     });
   useEffect(() => {
@@ -87,6 +87,7 @@ export function Account({ session, onChange }) {
     return html`<p class="user">
       <b>${session.user}</b>
       <button type="button" class="quiet" disabled=${state.busy} onClick=${signOut}>Sign out</button>
+      ${state.problem && html`<span class="warn-text" role="alert">Not signed out: this node is not responding.</span>`}
     </p>`;
   }
   return session.security === "optional"
@@ -95,7 +96,7 @@ export function Account({ session, onChange }) {
 }
 
 /** Takes the place of the page while nobody has signed in. */
-export function SignIn({ ended, optional, onSignedIn }) {
+export function SignIn({ ended, remains, optional, onSignedIn }) {
   const [name, setName] = useState(ended ?? "");
   const [password, setPassword] = useState("");
   const [state, run] = useRequest();
@@ -120,7 +121,8 @@ export function SignIn({ ended, optional, onSignedIn }) {
       requestAnimationFrame(() => document.getElementById("content")?.focus({ preventScroll: true }));
     });
   };
-  const line = state.problem ? state.problem.detail || state.problem.title : ended && !state.busy ? "Your session has ended. Sign in again." : "";
+  const line = state.problem ? state.problem.detail || state.problem.title : ended && !state.busy ? "Your session has ended. Sign in again."
+    : remains ? "This browser is signed out. No controller is active to revoke the session, which expires within 12 hours." : "";
   return html`<main class="sign-in">
     <form class="card" method="post" onSubmit=${submit}>
       <h1><img src="/ui/icon.svg" alt="" width="32" height="32" /> Sign in to Quorate</h1>

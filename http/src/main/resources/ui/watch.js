@@ -3,6 +3,7 @@
 import { Component, html, useEffect, useLayoutEffect, useRef, useState } from "./vendor/htm-preact-standalone.js";
 import * as api from "./api.js";
 import { follow } from "./follow.js";
+import { clockTime, dateTime } from "./format.js";
 import { fromInput, KeyName, keyOf } from "./names.js";
 import { Card, Failure, Field, onListKeys, Text } from "./parts.js";
 
@@ -139,7 +140,7 @@ class Change extends Component {
       <button type="button" class="key mono" tabindex=${first ? 0 : -1} onClick=${() => onOpen(row.key)}><${KeyName} name=${row.key} /></button>
       <span class="preview mono"><${Text} text=${row.preview ?? ""} /></span>
       <code class="revision">${row.revision}</code>
-      <time datetime=${when.toISOString()} title=${when.toLocaleString()}>${when.toLocaleTimeString()}</time>
+      <time datetime=${when.toISOString()} title=${dateTime(when.getTime())}>${clockTime(when.getTime())}</time>
     </li>`;
   }
 }

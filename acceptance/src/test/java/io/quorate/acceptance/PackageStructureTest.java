@@ -45,7 +45,7 @@ class PackageStructureTest {
             Map.entry(
                     "node",
                     "jvm logging telemetry peer.frame peer peer.link peer.message metadata metadata.disk metadata.ratis access"
-                            + " config directory wiring wiring.controller wiring.store wiring.stats wiring.worker snapshot startup"
+                            + " config acl directory wiring wiring.controller wiring.store wiring.stats wiring.worker snapshot startup"
                             + " member . redisconf cluster training"),
             Map.entry("storage.store", ". cache json rocksdb.layout rocksdb.shared rocksdb"),
             Map.entry("storage.log", "disk block ."),

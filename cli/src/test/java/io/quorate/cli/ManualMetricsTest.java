@@ -10,6 +10,7 @@ import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.Survival;
 import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.Verdict;
 import io.quorate.node.telemetry.Telemetry;
 import io.quorate.node.wiring.controller.ControllerMeters;
 import io.quorate.node.wiring.controller.ControllerMetrics;
@@ -145,7 +146,8 @@ class ManualMetricsTest {
                                     "noeviction",
                                     Optional.of("relaxed"))),
                             List.of(1),
-                            Survival.EMPTY)));
+                            Survival.EMPTY,
+                            List.of(new Verdict.Finding("down", Verdict.Severity.WARN, "w1 is down", "Start it.")))));
             WorkerMeters.bind(telemetry, Optional::empty);
             telemetry.certificate(Instant::now);
             telemetry.open(() -> true);

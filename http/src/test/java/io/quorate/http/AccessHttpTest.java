@@ -106,6 +106,8 @@ class AccessHttpTest {
             Map.entry("/admin/tokens/{name}", "admin"),
             Map.entry("/heartbeat", "process"),
             Map.entry("/declaration", "process"),
+            Map.entry("/acl", "process"),
+            Map.entry("/history", "process"),
             Map.entry("/compact", "admin"),
             Map.entry("/pull", "admin"));
 

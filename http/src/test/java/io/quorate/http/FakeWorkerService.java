@@ -285,7 +285,17 @@ final class FakeWorkerService implements WorkerService {
     @Override
     public WorkerSample sample() {
         var redis = new WorkerSample.Redis(
-                0, 0, 0, 0, 0, Optional.of(0L), Optional.of(0L), Optional.of(0L), Optional.of(0L), Optional.empty());
+                0,
+                0,
+                0,
+                0,
+                0,
+                Optional.of(0L),
+                Optional.of(0L),
+                Optional.of(0L),
+                Optional.of(0L),
+                Optional.empty(),
+                Optional.empty());
         return new WorkerSample(
                 1,
                 Traffic.Totals.NONE,

@@ -299,7 +299,10 @@ public final class Interpreter implements CommandEngine.Runner, Keyspace.Guard {
         if (!spec.isAllowed(command, database, scope.permissions())
                 || (spec.family() == CommandFamily.LISTING
                         && !scope.permissions().canRead(database.storedPrefix(ListingCalls.prefix(command))))) {
-            keyspace.context().environment().denied(scope.user(), numbering().describe(spec.name(), database));
+            String what = spec.deniedKey(command, database, scope.permissions())
+                    .map(key -> spec.name() + " " + numbering().describe(database.stored(key)))
+                    .orElseGet(() -> numbering().describe(spec.name(), database));
+            keyspace.context().environment().denied(scope.user(), what);
             throw spec.family() == CommandFamily.PUBSUB ? Errors.channelNotAllowed() : Errors.keyNotAllowed();
         }
         Keyspace view = takesStoredKeys ? keyspace.byStoredKey() : keyspace;

@@ -3,6 +3,7 @@ package io.quorate.resp;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Denial;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.activity.Refusal.Reason;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.BlockingCommand;
@@ -156,13 +157,22 @@ final class CommandDispatcher {
         }
         if (!spec.isAllowed(arguments, client.database(), permissions)) {
             if (spec.family() == CommandFamily.PUBSUB) {
-                throw notAllowed(spec.name(), Errors.channelNotAllowed());
+                throw refusal(
+                        client.deny(spec.name(), Reason.CHANNEL, Errors.abbreviate(arguments.at(1)), Optional.empty()),
+                        Errors.channelNotAllowed());
             }
             List<Bytes> keys = spec.keys(arguments).stream()
                     .limit(MAX_AUDITED_KEYS)
                     .map(client.database()::stored)
                     .toList();
-            throw notAllowed(spec.name() + " " + gateway.service().numbering().describe(keys), Errors.keyNotAllowed());
+            Optional<Bytes> denied = spec.deniedKey(arguments, client.database(), permissions);
+            throw refusal(
+                    client.deny(
+                            spec.name() + " " + gateway.service().numbering().describe(keys),
+                            Reason.KEY,
+                            denied.map(Errors::abbreviate).orElse("*"),
+                            denied.map(client.database()::stored)),
+                    Errors.keyNotAllowed());
         }
     }
 
@@ -218,12 +228,11 @@ final class CommandDispatcher {
     }
 
     private CommandException notAllowed(String command) {
-        return notAllowed(command, Errors.notAllowed(client.user(), command));
+        return refusal(client.deny(command), Errors.notAllowed(client.user(), command));
     }
 
     /** @param forbidden the error for a client that is known, and lacks the permission */
-    private CommandException notAllowed(String command, CommandException forbidden) {
-        Denial rejection = client.deny(command);
+    private CommandException refusal(Denial rejection, CommandException forbidden) {
         return switch (rejection.problem()) {
             case UNAUTHENTICATED ->
                 client.permissions().allowsAnything()
@@ -256,9 +265,12 @@ final class CommandDispatcher {
             return;
         }
         switch (prepared) {
-            case Prepared.Immediate immediate ->
+            case Prepared.Immediate immediate -> {
                 pipeline.addReply(spec, immediate.reply().get());
-            case Prepared.Keyed keyed -> send(keyed, bytes);
+                pipeline.logIfSlow(spec.name(), spec, arguments, client.database(), 0);
+            }
+            case Prepared.Keyed keyed ->
+                send(keyed, spec.name().startsWith("FCALL") ? arguments : keyed.arguments(), bytes);
             case Prepared.Exclusive(Prepared.Work work) -> {
                 gateway.requirePartitioning();
                 pipeline.runAlone(pipeline.add(spec, arguments, bytes), work);
@@ -276,9 +288,9 @@ final class CommandDispatcher {
         }
     }
 
-    private void send(Prepared.Keyed keyed, int bytes) throws CommandException {
+    /** @param arguments as the slow log is to show them */
+    private void send(Prepared.Keyed keyed, Arguments arguments, int bytes) throws CommandException {
         CommandSpec<?> spec = keyed.spec();
-        Arguments arguments = keyed.arguments();
         boolean isWatch = spec.name().equals("WATCH");
         if (isWatch || !calls.isWhole(keyed)) {
             Prepared.Work work = isWatch ? transactions.watch(keyed) : calls.of(keyed);

@@ -1,5 +1,6 @@
 package io.quorate.resp;
 
+import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.RedisBatchMerger;
@@ -12,9 +13,11 @@ import io.quorate.resp.client.Prepared.Work;
 import io.quorate.resp.execution.GatewayClient;
 import io.quorate.resp.execution.PartitionQueues;
 import io.quorate.resp.execution.RedisLimits;
+import io.quorate.resp.execution.ServerParameters;
 import io.quorate.resp.execution.Spares;
 import io.quorate.resp.pubsub.Subscriptions;
 import io.quorate.resp.pubsub.Tracker;
+import io.quorate.resp.stats.SlowLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
@@ -233,8 +236,10 @@ final class Pipeline {
                         nanos);
         client.registry.stats().record(spec == null ? null : command.name, command.arguments != null, reply, nanos);
         if (spec != null && command.arguments != null) {
-            client.registry.slowLog.record(
-                    client.remote, client.name, command.database, spec, command.arguments, nanos);
+            logIfSlow(command.name, spec, command.arguments, command.database, nanos);
+        }
+        if (reply instanceof Reply.ErrorReply || command.name.equals("EXEC")) {
+            client.countRefusals(spec == null ? "" : command.name, reply);
         }
         long bytes = Reply.memoryBytes(reply);
         command.pipeline = null;
@@ -242,6 +247,14 @@ final class Pipeline {
         command.reply = bytes > maxReplyBytes ? REPLY_TOO_LARGE : reply;
         command.replyBytes = bytes > maxReplyBytes ? 0 : bytes;
         heldBytes += command.replyBytes;
+    }
+
+    void logIfSlow(String name, CommandSpec<?> spec, Arguments arguments, Database database, long nanos) {
+        ServerParameters.Values limits = client.settings.parameters();
+        if (SlowLog.admits(nanos, limits.slowMicros()) && !client.isLoader()) {
+            var command = new SlowLog.Command(name, spec, arguments, database, client.remote, client.name);
+            client.registry.slowLog.record(command, nanos, limits.slowMicros(), limits.slowEntries());
+        }
     }
 
     /** Returns what the client will get for a reply. */

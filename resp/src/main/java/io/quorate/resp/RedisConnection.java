@@ -507,7 +507,7 @@ final class RedisConnection
                 && nowNanos - stalledSinceNanos
                         > TimeUnit.MILLISECONDS.toNanos(shared.limits().stalledMillis())) {
             abort();
-        } else if (isIdleFor(client.settings.server().idleTimeoutSeconds(), nowNanos)) {
+        } else if (isIdleFor(client.settings.parameters().idleSeconds(), nowNanos)) {
             // An orderly close, so that an element that the client has popped is not put back.
             finish();
         }

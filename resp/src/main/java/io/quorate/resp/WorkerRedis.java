@@ -10,6 +10,7 @@ import io.quorate.platform.net.DescriptorBudget;
 import io.quorate.platform.net.Origin;
 import io.quorate.resp.client.ClientRegistry;
 import io.quorate.resp.client.ClientState;
+import io.quorate.resp.command.AclCommands;
 import io.quorate.resp.command.ClientCommands;
 import io.quorate.resp.discovery.Discovery;
 import io.quorate.resp.discovery.ServerMode;
@@ -97,6 +98,7 @@ public final class WorkerRedis {
         shared.redelivery().whenActive(this::scheduleSweep);
         settings.discovery().offsets.serve(service::logEnds);
         ClientCommands.serve(settings.shared().peers(), shared.clients());
+        AclCommands.serve(settings.shared());
     }
 
     /** Starts listening. Completes with the port, or 0 without one, or fails with a message for the operator. */
@@ -144,8 +146,7 @@ public final class WorkerRedis {
         Channel channel = RedisPorts.channelOf(socket);
         if (closing || !discovery().accepts(ofPort.mode())) {
             socket.close();
-        } else if (connections.size() >= settings.server().maxClients()
-                || !DescriptorBudget.PROCESS.tryAdmit(channel)) {
+        } else if (connections.size() >= settings.maxClients() || !DescriptorBudget.PROCESS.tryAdmit(channel)) {
             reject(socket, "ERR max number of clients reached");
             DescriptorBudget.PROCESS.reject(channel);
         } else if (settings.access().refusesOtherMachines()

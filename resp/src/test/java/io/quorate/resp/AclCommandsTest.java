@@ -212,10 +212,10 @@ class AclCommandsTest {
             CAT nosuch                  | -ERR Unknown category 'nosuch'
             GETUSER                     | -ERR wrong number of arguments
             GENPASS 4097                | -ERR ACL GENPASS argument
-            SETUSER ann off             | -ERR the controllers store users
-            LOG                         | -ERR denied commands are in the audit log
+            SETUSER ann off             | +set ann [off]
+            LOG                         | *0
             """)
-    void subcommandsReplyAsInRedisOrNameTheAlternative(String subcommand, String reply) {
+    void subcommandsReplyAsInRedis(String subcommand, String reply) {
         assertThat(call(RULES, "root", "ACL " + subcommand)).startsWith(reply);
     }
 

@@ -9,7 +9,9 @@ import io.quorate.core.key.Database;
 import io.quorate.core.port.AccessService;
 import io.quorate.resp.execution.RedisSettings;
 import io.quorate.resp.execution.ServerOptions;
+import io.quorate.resp.execution.ServerParameters;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -48,8 +50,7 @@ class ConfigCommandTest {
                 new ServerOptions(
                         server.listeners(),
                         server.described(),
-                        server.configured(),
-                        server.changed(),
+                        server.users(),
                         this::change,
                         Optional.of(() -> shutdowns++),
                         server.link()));
@@ -157,7 +158,7 @@ class ConfigCommandTest {
                 .isEqualTo("*4 $10 maxclients $2 12 $7 timeout $1 7");
         assertThat(connection.call("CONFIG REWRITE")).startsWith("-ERR").contains("maxclients");
 
-        connection.client.settings.server().changed().remove(ServerOptions.MAX_CLIENTS);
+        connection.client.shared().parameters().change(Map.of(ServerParameters.MAX_CLIENTS, "10000"));
         connection.call("CONFIG SET timeout 0");
         assertThat(connection.call("CONFIG REWRITE")).isEqualTo("+OK");
     }

@@ -117,8 +117,7 @@ final class FakeConnection implements Subscriber.Output, ClientMemory.Holder {
                 new ServerOptions(
                         new Listeners(List.of(), true, OptionalInt.empty(), _ -> {}, Optional.empty(), 0),
                         Map.of(),
-                        Map.of(ServerOptions.TIMEOUT, 0, ServerOptions.MAX_CLIENTS, 10_000),
-                        new ConcurrentHashMap<>(),
+                        new FakeUsers(),
                         (_, _, callback) -> callback.accept(Optional.empty()),
                         Optional.empty(),
                         new SnapshotLink()));

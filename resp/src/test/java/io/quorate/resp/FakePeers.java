@@ -14,7 +14,7 @@ import io.quorate.core.message.FeedOutcome;
 import io.quorate.core.message.FeedRequest;
 import io.quorate.core.message.Message;
 import io.quorate.core.redis.ScriptEngine;
-import io.quorate.resp.execution.CommandRewrites;
+import io.quorate.resp.execution.ServerParameters;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.peers.PeerQueries;
 import io.quorate.resp.peers.Scheduler;
@@ -32,6 +32,20 @@ import java.util.function.Consumer;
 
 /** Workers' shared Redis state on in-memory links, in virtual time. Partition 0 holds all messages. */
 final class FakePeers implements Scheduler {
+    private static final Map<String, String> PARAMETERS = Map.of(
+            ServerParameters.TIMEOUT,
+            "0",
+            ServerParameters.MAX_CLIENTS,
+            "10000",
+            ServerParameters.SLOWLOG_MICROS,
+            "100000",
+            ServerParameters.SLOWLOG_LENGTH,
+            "128",
+            ServerParameters.DIALECT,
+            "1",
+            ServerParameters.SCORER,
+            "tfidf");
+
     static final long MAX_UNSENT_BYTES = 64 << 20;
 
     private record Step(long atNanos, long order, Runnable step) {}
@@ -68,7 +82,7 @@ final class FakePeers implements Scheduler {
                 new PeerQueries(name, new Links(name), this),
                 this,
                 engine,
-                CommandRewrites.NONE,
+                new ServerParameters(PARAMETERS, Map.of()),
                 this::feed,
                 MAX_UNSENT_BYTES);
         Map<String, SharedState> others = new TreeMap<>(workers);

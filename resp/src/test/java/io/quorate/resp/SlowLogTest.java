@@ -23,12 +23,13 @@ class SlowLogTest {
     }
 
     @Test
-    void slowCommandsAreListedNewestFirstWithoutTheirValues() {
+    void slowCommandsAreListedNewestFirstWithValuesOnlyForTheirReaders() {
         Stream.of("CLIENT SETNAME app", "SET a secret", "MULTI", "GET a", "EXEC")
                 .forEach(connection::call);
         assertThat(connection.call("SLOWLOG GET").replaceAll(":\\d{10} ", ":time "))
                 .isEqualTo("*2 *6 :1 :time :100000 *1 $4 EXEC $15 127.0.0.1:50000 $3 app"
-                        + " *6 :0 :time :100000 *3 $3 SET $1 a $22 ... (1 more arguments) $15 127.0.0.1:50000 $3 app");
+                        + " *6 :0 :time :100000 *3 $3 SET $1 a $6 secret $15 127.0.0.1:50000 $3 app");
+        assertThat(with("monitor").call("SLOWLOG GET")).contains("SET").doesNotContain("secret");
     }
 
     @Test
@@ -68,7 +69,9 @@ class SlowLogTest {
     void onlyTheStartOfALongKeyIsKept() {
         connection.call("GET " + "k".repeat(5_000));
 
-        assertThat(connection.call("SLOWLOG GET")).contains("$4099 kkk").doesNotContain("k".repeat(4_097));
+        assertThat(connection.call("SLOWLOG GET"))
+                .contains("k... (4872 more bytes)")
+                .doesNotContain("k".repeat(129));
     }
 
     @Test

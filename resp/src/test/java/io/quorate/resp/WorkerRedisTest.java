@@ -9,7 +9,7 @@ import io.quorate.platform.heap.ClientMemory;
 import io.quorate.platform.threads.Waiting;
 import io.quorate.resp.execution.RedisLimits;
 import io.quorate.resp.execution.RedisSettings;
-import io.quorate.resp.execution.ServerOptions;
+import io.quorate.resp.execution.ServerParameters;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,7 +56,7 @@ class WorkerRedisTest {
         memory = new ClientMemory(memoryBytes, (millis, step) -> vertx.setTimer(millis, _ -> step.run()));
         RedisSettings settings = FakeConnection.settings(
                 0, false, false, AccessService.OPEN, new FakePeers().add("w1", FakeConnection.SCRIPTS), memory);
-        settings.server().changed().put(ServerOptions.MAX_CLIENTS, "3");
+        settings.shared().parameters().change(Map.of(ServerParameters.MAX_CLIENTS, "3"));
         server = new WorkerRedis(vertx, context, cluster, settings, (_, _, _) -> {}, new ConcurrentHashMap<>(), LIMITS);
         port = server.start().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }

@@ -150,6 +150,7 @@ final class DerivedIndex {
     private Optional<Bytes> repairFrom = Optional.empty();
 
     private long repairedKeys;
+    private CoveredKeys covered = new CoveredKeys(Database.SHARDED, List.of());
     private long addedDocuments;
     private long sizeBytes;
     private boolean isMerging;
@@ -237,7 +238,7 @@ final class DerivedIndex {
                         ? Optional.of("the disk is too full to build it").filter(_ -> lacksSpace(changes))
                         : deferred.map(key -> key.reason() + ". FT.INFO names the key");
         long pendingKeys = isBuilding
-                ? Math.max(snapshot.countKeys(database) - repairedKeys, REPAIR_KEYS)
+                ? Math.max(covered.estimate(snapshot) - repairedKeys, 1)
                 : absent.deferred().size();
         return new State(
                 this,
@@ -302,6 +303,7 @@ final class DerivedIndex {
 
     private void startRepair() {
         repairFrom = Optional.of(prefixes.getFirst());
+        covered = new CoveredKeys(database, prefixes);
         repairedKeys = 0;
         addedDocuments = 0;
     }
@@ -363,6 +365,7 @@ final class DerivedIndex {
             while (repairFrom.isPresent()
                     && (repairedKeys == 0 || (!lacksSpace(changes) && System.nanoTime() < deadlineNanos))) {
                 repairFrom = repair(repairFrom.get(), changed);
+                repairFrom.ifPresent(_ -> covered.advance(snapshot));
             }
             isMerging = opened.isMerging();
             DirectoryReader after = DirectoryReader.openIfChanged(before, writer);

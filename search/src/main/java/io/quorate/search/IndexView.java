@@ -18,6 +18,8 @@ import io.quorate.redis.search.IndexInfo;
 import io.quorate.search.aggregate.AggregateCommand;
 import io.quorate.search.index.Corpus;
 import io.quorate.search.index.Layout;
+import io.quorate.search.query.Profile;
+import io.quorate.search.query.QueryPlan;
 import io.quorate.search.query.SearchCommand;
 import io.quorate.search.query.TagValues;
 import java.io.IOException;
@@ -134,6 +136,16 @@ record IndexView(
         return switch (name) {
             case "FT.SEARCH" -> SearchCommand.run(command, corpus);
             case "FT.TAGVALS" -> TagValues.run(command, corpus);
+            case "FT.EXPLAIN" -> Reply.bulk(QueryPlan.of(command, corpus).text());
+            case "FT.EXPLAINCLI" ->
+                Reply.array(QueryPlan.of(command, corpus).text().lines().toList(), Reply.Simple::new);
+            case "FT.PROFILE" ->
+                Profile.run(
+                        command,
+                        corpus,
+                        query -> query.keyword(0).equals("FT.SEARCH")
+                                ? SearchCommand.run(query, corpus)
+                                : cursors.reply(corpus.index, corpus.query, AggregateCommand.run(query, corpus)));
             default -> cursors.reply(corpus.index, corpus.query, AggregateCommand.run(command, corpus));
         };
     }

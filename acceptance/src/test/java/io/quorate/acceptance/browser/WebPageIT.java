@@ -163,39 +163,27 @@ class WebPageIT {
         return "{ state: '%s', byWorker: new Map([%s]) }".formatted(state, replicas);
     }
 
-    /**
-     * Returns the colour, headline and condition shown after the partition has been in its state for the given time.
-     */
-    private static String headline(Page page, String partition, int lastedMillis, String worker) {
+    /** Returns the condition that is shown after the partition has been in its state for the given time. */
+    private static String condition(Page page, String partition, int lastedMillis) {
         return String.valueOf(page.evaluate("""
             async () => {
-              const { conditionsOf, headlineOf } = await import("/ui/cluster.js");
-              const summary = { workersRegistered: 4, partitions: 1, replicas: 3, writeQuorum: 2 };
-              const cluster = { summary, workers: [{ id: "w1", status: "%s", clockSkewMillis: 0 }], partitions: [%s] };
-              const before = conditionsOf(cluster, { since: [] }, 5000);
-              const { counts } = conditionsOf(cluster, before, 5000 + %d);
-              const { tone, text } = headlineOf({ ...cluster, counts });
-              return `${tone}: ${text}; ${Object.entries(counts).find(([, count]) => count > 0)[0]}`;
+              const { conditionsOf } = await import("/ui/cluster.js");
+              const cluster = { summary: { replicas: 3, writeQuorum: 2 }, partitions: [%s] };
+              return conditionsOf(cluster, conditionsOf(cluster, { since: [] }, 5000), 5000 + %d).conditions[0];
             }\
-            """.formatted(worker, partition, lastedMillis)));
+            """.formatted(partition, lastedMillis)));
     }
 
     @Test
-    void onlyAHealthyClusterIsGreenAndOnlyUnwritablePartitionsAreRed() {
+    void theMapShowsATroubleOnlyOnceItHasLasted() {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
-            String whole = partition("healthy", 1, 1, 1);
-            assertThat(headline(page, whole, 0, "up")).isEqualTo("good: All 1 partition healthy; healthy");
-            assertThat(headline(page, whole, 0, "down")).isEqualTo("warn: w1 is down; healthy");
-            assertThat(headline(page, partition("moving", 1, 1, 1), 9_000, "up"))
-                    .isEqualTo("busy: Reconfiguring 1 partition; changing");
-            assertThat(headline(page, partition("electing", 1, 1, 1), 1_000, "up"))
-                    .isEqualTo("busy: Reconfiguring 1 partition; changing");
-            assertThat(headline(page, partition("electing", 1, 1, 1), 2_000, "up"))
-                    .isEqualTo("bad: 1 partition not writable; unwritable");
-            assertThat(headline(page, partition("moving", 1, 1, 0), 2_000, "down"))
-                    .isEqualTo("warn: 1 partition under-replicated; under");
-            assertThat(headline(page, partition("under-replicated", 1, 0, 0), 2_000, "up"))
-                    .isEqualTo("bad: 1 partition not writable; unwritable");
+            assertThat(condition(page, partition("healthy", 1, 1, 1), 0)).isEqualTo("healthy");
+            assertThat(condition(page, partition("moving", 1, 1, 1), 9_000)).isEqualTo("changing");
+            assertThat(condition(page, partition("electing", 1, 1, 1), 1_000)).isEqualTo("changing");
+            assertThat(condition(page, partition("electing", 1, 1, 1), 2_000)).isEqualTo("unwritable");
+            assertThat(condition(page, partition("moving", 1, 1, 0), 2_000)).isEqualTo("under");
+            assertThat(condition(page, partition("under-replicated", 1, 0, 0), 2_000))
+                    .isEqualTo("unwritable");
         }
     }
 
@@ -240,7 +228,7 @@ class WebPageIT {
         try (Page page = browser.open(cluster, ColorScheme.LIGHT)) {
             assertThat(PageBrowser.card(page, "Workers")).isVisible();
             page.route("**/ui/api/cluster", Route::abort);
-            assertThat(page.getByRole(AriaRole.ALERT)).containsText("Workers keep serving");
+            assertThat(page.getByRole(AriaRole.ALERT)).containsText("Workers that run on other machines keep serving");
         }
     }
 
@@ -252,7 +240,6 @@ class WebPageIT {
         try (Page page = browser.blank()) {
             respond(page, "**/ui/api/cluster", stuck);
             page.navigate(cluster.address("c1") + "/");
-            assertThat(page.getByLabel("Health")).containsText("partitions are not writable. an election needs w2");
             PageBrowser.go(page, "Cluster");
             assertThat(PageBrowser.card(page, "Replication"))
                     .containsText(Pattern.compile("Partitions \\d+, [\\d, ]+ and \\d+ more: an election needs w2"));
@@ -268,7 +255,7 @@ class WebPageIT {
     }
 
     @Test
-    void theOverviewAndTheClusterViewShowWhatNeedsAttention() {
+    void theClusterViewShowsDrainsAndRegions() {
         String overview = """
             {"nowMillis":0,"intervalMillis":5000,"points":[],"level":3,"diskLow":["w2"],
              "workers":{"w1":{"ageMillis":0,"sample":{"storedBytes":0,"ledBytes":0,"logBytes":0,"freeBytes":5,"totalBytes":100,
@@ -280,24 +267,10 @@ class WebPageIT {
             respond(
                     page,
                     "**/ui/api/cluster",
-                    cluster.get("c1", "/ui/api/cluster")
-                            .body()
-                            .replace("\"zone\":\"\"", "\"zone\":\"eu/a\"")
-                            .replaceFirst("\"clockSkewMillis\":-?\\d+", "\"clockSkewMillis\":2500"));
+                    cluster.get("c1", "/ui/api/cluster").body().replace("\"zone\":\"\"", "\"zone\":\"eu/a\""));
             respond(page, "**/admin/plan*", """
                 {"partitions":64,"bytes":2048,"millis":9000,"steps":[{"writes":"wait-for-copy","lacking":0}]}""");
             page.navigate(cluster.address("c1") + "/");
-            assertThat(page.getByLabel("Health").getByRole(AriaRole.LISTITEM)).containsText(new String[] {
-                "Disk full: w2",
-                "Clock skew: w1 (2.5 s)",
-                "Disk over 90 % full: w1",
-                "The store is behind: w1",
-                "Keys stay locked by a transaction: w1",
-                "Certificate about to expire: w1",
-                "An upgrade is in progress: 1 node on 0.2.0, 1 node on 0.3.0",
-                "Draining: w4"
-            });
-
             PageBrowser.go(page, "Cluster");
             assertThat(PageBrowser.card(page, "Drains")).containsText("w4: 1 partition and 2 KiB left, about 9 s.");
             assertThat(PageBrowser.card(page, "Regions and zones")

@@ -407,10 +407,10 @@ class MigrationFaultsIT {
         assertThat(call(source, "INFO commandstats")).doesNotContain("cmdstat_dump");
         assertEqual();
 
-        call(source, "CONFIG SET min-replicas-to-write 0; ARSET array 0 x; OBJECT IDLETIME a; CLIENT UNPAUSE");
+        call(source, "CONFIG SET min-replicas-to-write 0; ARSET array 0 x; CLIENT UNPAUSE");
         assertThat(check(5))
                 .contains(
-                        "Problem: The source has run OBJECT IDLETIME",
+                        "Problem: The source has run ARSET",
                         "Warning: The source has run CLIENT UNPAUSE",
                         "its type, array",
                         "'once' of database 0 is written with XADD IDMP");

@@ -123,7 +123,7 @@ class TransferLimitsIT {
     void checkReadsTheParametersUsersAndClientsOfTheSource() throws Exception {
         assertThat(run(0, "migrate check" + sides)).doesNotContain("timeout", "denies", "Users", "renamed");
         call(redis, "CONFIG SET timeout 300; ACL SETUSER app on >secret ~* +get");
-        assertThat(run(0, "migrate check" + sides)).contains("after 300 s", "Create app", "rules of app");
+        assertThat(run(0, "migrate check" + sides)).contains("after 300 s", "Create app with ACL SETUSER");
         call(redis, "ACL SETUSER default -acl -client");
         assertThat(run(0, "migrate check" + sides)).contains("denies ACL LIST, CLIENT LIST");
     }

@@ -57,11 +57,13 @@ class SkippedReleaseIT {
                 assertThat(redis.mget(KEYS.toArray(String[]::new))).containsOnly("2");
 
                 cluster.run("controller", "remove", "c3");
-                await("w4 is down").atMost(TIMEOUT).until(() -> cluster.get("c1", "/workers")
-                        .path("workers")
-                        .valueStream()
-                        .anyMatch(worker -> worker.path("id").asString().equals("w4")
-                                && worker.path("status").asString().equals("down")));
+                await("w4 is down")
+                        .atMost(TIMEOUT)
+                        .until(() -> cluster.get("c1", "/workers")
+                                .path("workers")
+                                .valueStream()
+                                .anyMatch(worker -> worker.path("id").asString().equals("w4")
+                                        && worker.path("status").asString().equals("down")));
                 cluster.run("forget", "w4");
                 await("the new level").atMost(TIMEOUT).until(() -> cluster.level() == FeatureLevel.CURRENT);
             }

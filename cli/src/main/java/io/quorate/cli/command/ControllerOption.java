@@ -7,7 +7,6 @@ import io.quorate.client.http.ConnectionSecurity;
 import io.quorate.node.cluster.ClusterDirectory;
 import io.quorate.node.cluster.CredentialsFile;
 import io.quorate.node.cluster.SecurityFiles;
-import io.quorate.node.config.SecretSetting;
 import io.quorate.node.config.Setting;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.net.HostPort;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that select a cluster and authenticate to it. */
@@ -55,11 +55,8 @@ public final class ControllerOption {
                     + " token=… line. Variable: CREDENTIALS.")
     private @Nullable Path credentials;
 
-    @Option(
-            names = {"-a", "--password"},
-            paramLabel = "PASSWORD",
-            description = "Authenticates as the user default. Variable: PASSWORD, or PASSWORD_FILE for a file with it.")
-    private @Nullable String password;
+    @Mixin
+    private DefaultPassword password = new DefaultPassword();
 
     /** The variables are for the first cluster of a command. */
     private Map<String, String> environment = System.getenv();
@@ -138,19 +135,11 @@ public final class ControllerOption {
                 Optional.ofNullable(credentials).or(() -> localSecureCluster().map(SecurityFiles::credentials));
         return file.isPresent()
                 ? Optional.of(CredentialsFile.read(file.get()))
-                : password().map(CredentialsFile::ofDefaultUser);
-    }
-
-    private Optional<String> password() throws CommandFailedException {
-        Optional<String> given = Optional.ofNullable(password).or(() -> variable(Setting.PASSWORD));
-        Optional<String> file = variable(Setting.PASSWORD_FILE);
-        return given.isEmpty() && file.isPresent()
-                ? Optional.of(SecretSetting.read(Setting.PASSWORD_FILE, file.get()))
-                : given;
+                : password.read(environment).map(CredentialsFile::ofDefaultUser);
     }
 
     private Optional<String> variable(Setting setting) {
-        return Optional.ofNullable(environment.get(setting.variable())).filter(text -> !text.isBlank());
+        return DefaultPassword.variable(environment, setting);
     }
 
     /** Returns the security files of the 'quorate up' cluster, if it is secured and no other cluster was selected. */

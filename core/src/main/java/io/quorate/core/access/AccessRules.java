@@ -62,7 +62,7 @@ public record AccessRules(
     /** The ID prefix of the tokens that are issued for web UI logins. */
     private static final String WEB_SESSION_PREFIX = "page-";
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,127}");
 
     public AccessRules {
         roles = Collections.unmodifiableSortedMap(new TreeMap<>(roles));
@@ -81,6 +81,12 @@ public record AccessRules(
         /** Stands in place of the hash if every password is accepted. */
         public static final String ANY_PASSWORD = "nopass";
 
+        /** Stands in place of the current hash while the user is disabled. All its hashes then count as old ones. */
+        private static final String DISABLED = "off";
+
+        /** Begins a password that {@code ACL SETUSER} has set. As in Redis, its SHA-256 digest follows. */
+        public static final String DIGEST = "#";
+
         public User {
             roles = List.copyOf(roles);
         }
@@ -89,17 +95,34 @@ public record AccessRules(
             this(password, "", roles);
         }
 
+        public static User of(boolean isEnabled, List<String> hashes, List<String> roles) {
+            List<String> all = Stream.concat(Stream.of(DISABLED).filter(_ -> !isEnabled), hashes.stream())
+                    .toList();
+            return all.isEmpty()
+                    ? new User("", roles)
+                    : new User(all.getFirst(), String.join(" ", all.subList(1, all.size())), roles);
+        }
+
+        public boolean disabled() {
+            return password.equals(DISABLED);
+        }
+
+        /** Returns the hashes of the passwords, the current one first, whether or not the user is disabled. */
+        public List<String> hashes() {
+            return Stream.concat(Stream.of(password), Stream.of(oldPassword.split(" ")))
+                    .filter(hash -> !hash.isEmpty() && !hash.equals(DISABLED))
+                    .toList();
+        }
+
         /** Returns the hashes of the valid passwords, the current one first. */
         public List<String> passwords() {
-            return Stream.concat(Stream.of(password), Stream.of(oldPassword.split(" ")))
-                    .filter(hash -> !hash.isEmpty())
-                    .toList();
+            return disabled() ? List.of() : hashes();
         }
 
         public boolean hasPassword(String hash) {
             return !hash.isEmpty()
-                    && (hash.equals(password)
-                            || (!oldPassword.isEmpty() && passwords().contains(hash)));
+                    && !disabled()
+                    && (hash.equals(password) || (!oldPassword.isEmpty() && hashes().contains(hash)));
         }
 
         public boolean acceptsAnyPassword() {
@@ -108,6 +131,9 @@ public record AccessRules(
 
         /** @param retainCurrent whether the current password becomes the old one; otherwise only the new one is valid */
         public User withPassword(String hash, boolean retainCurrent) {
+            if (disabled()) {
+                return new User(DISABLED, hash, roles);
+            }
             return retainCurrent && hash.equals(password) ? this : new User(hash, retainCurrent ? password : "", roles);
         }
 
@@ -196,13 +222,17 @@ public record AccessRules(
         return new AccessRules(version, security, allRoles, allUsers, tokens);
     }
 
-    /** Removes a user and the user's tokens. */
+    /** Removes a user with its tokens, and its declared role unless another user has that. */
     public AccessRules withoutUser(String name) {
         SortedMap<String, User> updated = new TreeMap<>(users);
         updated.remove(name);
         SortedMap<String, Token> remaining = new TreeMap<>(tokens);
         remaining.values().removeIf(token -> token.user().equals(name));
-        return new AccessRules(version, security, roles, updated, remaining);
+        AccessRules without = new AccessRules(version, security, roles, updated, remaining);
+        String own = Declarations.roleOf(name);
+        return updated.values().stream().anyMatch(user -> user.roles().contains(own))
+                ? without
+                : without.withoutRole(own);
     }
 
     /** Adds a token and removes expired ones. */
@@ -296,11 +326,18 @@ public record AccessRules(
         return security != Security.REQUIRED || hasOpenDefaultUser();
     }
 
-    /** Whether a Redis grant has {@link PatternRules}, or the category {@code fast} or {@code slow}. */
-    public boolean hasRedisRulesOfLevel8() {
-        return roles.values().stream()
-                .flatMap(grants -> new Permissions(grants).redisRules().stream())
-                .anyMatch(RedisRules::needsLevel8);
+    /**
+     * Whether {@code ACL SETUSER} has changed a user, or a Redis grant has {@link PatternRules} or the category {@code fast} or
+     * {@code slow}.
+     */
+    public boolean needsLevel8() {
+        return roles.values().stream().flatMap(List::stream).anyMatch(grant -> grant.kind() == Kind.ACL)
+                || users.values().stream()
+                        .anyMatch(user -> user.disabled()
+                                || user.hashes().stream().anyMatch(hash -> hash.startsWith(User.DIGEST)))
+                || roles.values().stream()
+                        .flatMap(grants -> new Permissions(grants).redisRules().stream())
+                        .anyMatch(RedisRules::needsLevel8);
     }
 
     /** Whether some user has both a password and the admin grant. */
@@ -321,10 +358,11 @@ public record AccessRules(
     }
 
     private boolean isAdministrator(User user) {
-        return !user.password().isEmpty() && permissions(user).canAdminister();
+        return !user.passwords().isEmpty() && permissions(user).canAdminister();
     }
 
-    Permissions permissions(User user) {
+    /** Returns what the user's roles allow, even if it is disabled. */
+    public Permissions permissions(User user) {
         return new Permissions(grants(user));
     }
 
@@ -332,6 +370,7 @@ public record AccessRules(
     public List<Grant> grants(User user) {
         return user.roles().stream()
                 .flatMap(role -> roles.getOrDefault(role, List.of()).stream())
+                .filter(grant -> grant.kind() != Kind.ACL)
                 .distinct()
                 .toList();
     }

@@ -44,6 +44,9 @@ public final class Authorizer {
 
     /** Whether the password or token with which the caller authenticated is still valid. */
     private boolean hasValidCredential(Caller caller, User user, long nowMillis) {
+        if (user.disabled()) {
+            return false;
+        }
         return caller.credentialHash().isEmpty()
                 || user.hasPassword(caller.credentialHash())
                 || rules.tokens().values().stream()

@@ -1,15 +1,18 @@
 package io.quorate.core.access;
 
 import io.quorate.core.access.AccessRules.User;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
  * The users that the configuration of a node declares, as part of the cluster's access rules.
  *
  * <p>A declared user has a role of its own, whose name the admin API does not accept. A <em>declaration</em> is an
- * instance of {@link AccessRules} with only such users and roles. A role without its user stands for a removal.
+ * instance of {@link AccessRules} with only such users and roles. A role without its user stands for a removal. The
+ * commands of {@code ACL} send declarations too, in which a user without its role keeps its grants.
  */
 public final class Declarations {
     /** The declaration of a node that declares no user. */
@@ -22,11 +25,30 @@ public final class Declarations {
 
     /** Adds a user with these password hashes to a declaration. */
     public static AccessRules with(AccessRules declaration, String name, List<String> hashes, List<Grant> grants) {
-        List<String> roles = List.of(ROLE_PREFIX + name);
-        User user = hashes.isEmpty()
-                ? new User("", roles)
-                : new User(hashes.getFirst(), String.join(" ", hashes.subList(1, hashes.size())), roles);
-        return declaration.withRole(roles.getFirst(), grants).withUser(name, user);
+        return declaration.withRole(roleOf(name), grants).withUser(name, User.of(true, hashes, List.of(roleOf(name))));
+    }
+
+    public static String roleOf(String user) {
+        return ROLE_PREFIX + user;
+    }
+
+    /** Whether Redis's rules alone define the user, who must exist. */
+    public static boolean isDeclared(AccessRules rules, String user) {
+        return Objects.requireNonNull(rules.users().get(user)).roles().equals(List.of(roleOf(user)));
+    }
+
+    /** Returns the selectors that {@code ACL SETUSER} has given a user, the main one first; none if it has not. */
+    public static List<String> selectors(AccessRules rules, String user) {
+        return rules.roles().getOrDefault(roleOf(user), List.of()).stream()
+                .filter(grant ->
+                        grant.kind() == Grant.Kind.ACL && rules.users().containsKey(user) && isDeclared(rules, user))
+                .map(Grant::prefix)
+                .toList();
+    }
+
+    /** Adds the removal of a user to a declaration. */
+    public static AccessRules removing(AccessRules declaration, String user) {
+        return declaration.withRole(roleOf(user), List.of());
     }
 
     /**
@@ -37,7 +59,7 @@ public final class Declarations {
         AccessRules result = declaration;
         for (String name : earlier.users().keySet()) {
             if (!name.equals(AccessRules.DEFAULT_USER) && !declaration.users().containsKey(name)) {
-                result = result.withRole(ROLE_PREFIX + name, List.of());
+                result = removing(result, name);
             }
         }
         return result;
@@ -53,12 +75,20 @@ public final class Declarations {
             result = with(result, AccessRules.DEFAULT_USER, List.of(User.ANY_PASSWORD), AccessRules.ALL_GRANTS)
                     .with(Security.REQUIRED);
         }
+        return merge(result, declaration);
+    }
+
+    /** Returns the rules with the users of a declaration, and with its security mode if that is stricter. */
+    public static AccessRules merge(AccessRules rules, AccessRules declaration) {
+        AccessRules result = rules.with(Collections.max(List.of(rules.security(), declaration.security())));
         for (Map.Entry<String, List<Grant>> role : declaration.roles().entrySet()) {
             String name = role.getKey().substring(ROLE_PREFIX.length());
-            User user = declaration.users().get(name);
-            result = user == null
-                    ? result.withoutUser(name).withoutRole(role.getKey())
-                    : result.withRole(role.getKey(), role.getValue()).withUser(name, user);
+            result = declaration.users().containsKey(name)
+                    ? result.withRole(role.getKey(), role.getValue())
+                    : result.withoutUser(name).withoutRole(role.getKey());
+        }
+        for (Map.Entry<String, User> user : declaration.users().entrySet()) {
+            result = result.withUser(user.getKey(), user.getValue());
         }
         return result;
     }

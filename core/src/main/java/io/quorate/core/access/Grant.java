@@ -30,10 +30,12 @@ public record Grant(Kind kind, String prefix) {
         /** Changing settings, users and roles, and deleting all keys at once. */
         ADMIN,
         /** Redis commands and channels. A user with such a grant can use no others, and no HTTP. */
-        REDIS;
+        REDIS,
+        /** Allows nothing. It keeps one selector of a user as {@code ACL SETUSER} has left it, for the next such command. */
+        ACL;
 
         boolean hasPrefix() {
-            return this == READ || this == WRITE || this == REDIS;
+            return this == READ || this == WRITE || this == REDIS || this == ACL;
         }
     }
 

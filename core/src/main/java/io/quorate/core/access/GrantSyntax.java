@@ -48,6 +48,7 @@ public final class GrantSyntax {
             return Optional.of(Grant.ofFunctions(kind(text)));
         } else if (!parts.matches() || text.matches("(read|write):?")) {
             return Grant.parse(text)
+                    .filter(grant -> grant.kind() != Kind.ACL)
                     .map(grant -> grant.renumbered(
                             number -> numbering.database(number).code()));
         }

@@ -92,7 +92,9 @@ public final class HotKeys {
         int commands = map.partitions() == 0 ? 0 : RequestCommands.count(request);
         while (skipped < commands) {
             partitioning = partitioning == null ? map.partitioning() : partitioning;
-            sample(RequestCommands.keys(engine, request, skipped), request.partition(partitioning), partitioning);
+            if (!RequestCommands.isMaintenance(request)) {
+                sample(RequestCommands.keys(engine, request, skipped), request.partition(partitioning), partitioning);
+            }
             if (++samples % SAMPLES_PER_STRIDE == 0) {
                 stride *= 2;
             }

@@ -7,6 +7,7 @@ import io.quorate.core.key.Key;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.CommandEngine;
 import io.quorate.core.redis.DeclaredKeys;
+import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.InternalCommands;
 import io.quorate.core.redis.RedisBatch;
 import java.util.List;
@@ -56,12 +57,17 @@ final class RequestCommands {
                 && InternalCommands.isMaintenance(batch.atomicCommands().getFirst());
     }
 
-    /** Returns the name of the first Redis command if a client can call it, or else {@code read} or {@code write}. */
+    /** Returns the name of the first Redis command if a client can call it, with the SHA-1 of a script, or else {@code read} or {@code write}. */
     static String name(ClientRequest request) {
         if (request instanceof ClientRequest.Redis(RedisBatch batch)) {
             String name = batch.atomicCommands().getFirst().isTransaction()
                     ? "EXEC"
                     : InternalCommands.unwrap(batch.command()).keyword(0);
+            if (name.startsWith("EVALSHA")) {
+                return name + " "
+                        + Errors.abbreviate(
+                                InternalCommands.unwrap(batch.command()).at(1));
+            }
             return !name.startsWith("QUORATE.") ? name : batch.writes() ? "write" : "read";
         }
         return request instanceof ClientRequest.Read ? "read" : "write";

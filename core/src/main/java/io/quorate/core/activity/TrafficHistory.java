@@ -84,6 +84,16 @@ public final class TrafficHistory {
         }
     }
 
+    /** Adds those of another history's points that are older than all of this one. */
+    public void prepend(List<Point> others) {
+        for (Point point : others.reversed()) {
+            if (points.size() < MAX_POINTS
+                    && (points.isEmpty() || point.atMillis() < points.getFirst().atMillis() - INTERVAL_MILLIS / 2)) {
+                points.addFirst(point);
+            }
+        }
+    }
+
     private static double rounded(double rate) {
         return Math.round(rate * 100) / 100.0;
     }

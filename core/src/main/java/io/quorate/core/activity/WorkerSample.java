@@ -1,5 +1,6 @@
 package io.quorate.core.activity;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,6 +33,7 @@ public record WorkerSample(
      *
      * @param port 0 if the worker does not listen for Redis clients
      * @param clientBytes the memory that Redis and HTTP clients use
+     * @param refusals the latest of those that Redis would not have made
      */
     public record Redis(
             int port,
@@ -43,5 +45,6 @@ public record WorkerSample(
             Optional<Long> longRequests,
             Optional<Long> redelivered,
             Optional<Long> trackingClients,
-            Optional<MigrationState> migrations) {}
+            Optional<MigrationState> migrations,
+            Optional<List<Refusal>> refusals) {}
 }

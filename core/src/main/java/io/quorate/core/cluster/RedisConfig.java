@@ -2,9 +2,14 @@ package io.quorate.core.cluster;
 
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Numbering;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +19,7 @@ import java.util.stream.Stream;
  * @param database the number of the sharded database
  * @param redeliver whether every single-partition database has redelivery
  * @param limits in the order of their databases. An entry for the sharded database, which has no limit, is the {@link #defaultLimit}.
+ * @param parameters those that the first node sets for itself, such as {@code timeout}. Other nodes take them as defaults.
  */
 public record RedisConfig(
         boolean profile,
@@ -21,8 +27,12 @@ public record RedisConfig(
         boolean redeliver,
         boolean allowFlush,
         List<SizeLimit> limits,
-        Durabilities durability) {
-    public static final RedisConfig NONE = new RedisConfig(false, 0, false, false, List.of(), Durabilities.NONE);
+        Durabilities durability,
+        SortedMap<String, String> parameters) {
+    public static final int MAX_PARAMETERS = 64;
+
+    public static final RedisConfig NONE =
+            new RedisConfig(false, 0, false, false, List.of(), Durabilities.NONE, new TreeMap<>());
 
     /** Redis has the databases 0 to 15 by default, so no application uses this one. */
     private static final int PROFILE_DATABASE = 16;
@@ -31,6 +41,18 @@ public record RedisConfig(
 
     public RedisConfig {
         limits = List.copyOf(limits);
+        parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    }
+
+    /** Whether the cluster can store these. */
+    public static boolean areParameters(Map<String, String> given) {
+        return given.size() <= MAX_PARAMETERS
+                && given.keySet().stream().allMatch(name -> name.matches("[a-z-]{1,64}"))
+                && given.values().stream().allMatch(Objects::nonNull);
+    }
+
+    public RedisConfig withParameters(SortedMap<String, String> others) {
+        return new RedisConfig(profile, database, redeliver, allowFlush, limits, durability, others);
     }
 
     public Numbering numbering() {
@@ -43,7 +65,13 @@ public record RedisConfig(
             return this;
         }
         return new RedisConfig(
-                isOn, !isOn ? 0 : database == 0 ? PROFILE_DATABASE : database, isOn, isOn, limits, durability);
+                isOn,
+                !isOn ? 0 : database == 0 ? PROFILE_DATABASE : database,
+                isOn,
+                isOn,
+                limits,
+                durability,
+                parameters);
     }
 
     public RedisConfig withDatabase(Optional<Integer> sharded) {
@@ -59,7 +87,8 @@ public record RedisConfig(
                 redelivers.orElse(redeliver),
                 allowsFlush.orElse(allowFlush),
                 limits,
-                durability);
+                durability,
+                parameters);
     }
 
     /** Replaces the limit of a database, or the default. One of 0 bytes removes it, but the default keeps its policy. */
@@ -76,11 +105,12 @@ public record RedisConfig(
                                 each.maxBytes() > 0 || (each.database().isSharded() && !each.equals(NO_DEFAULT)))
                         .sorted(Comparator.comparing(SizeLimit::database))
                         .toList(),
-                durability);
+                durability,
+                parameters);
     }
 
     public RedisConfig withoutLimits() {
-        return new RedisConfig(profile, database, redeliver, allowFlush, List.of(), durability);
+        return new RedisConfig(profile, database, redeliver, allowFlush, List.of(), durability, parameters);
     }
 
     /** Gives a database a durability of its own, or the default if that is empty. */
@@ -93,7 +123,7 @@ public record RedisConfig(
     }
 
     public RedisConfig with(Durabilities next) {
-        return new RedisConfig(profile, database, redeliver, allowFlush, limits, next);
+        return new RedisConfig(profile, database, redeliver, allowFlush, limits, next, parameters);
     }
 
     /** Allocates nothing. */
@@ -136,7 +166,9 @@ public record RedisConfig(
 
     /** The feature level from which a cluster can store these settings. */
     public int level() {
-        int least = durability.equals(Durabilities.NONE) ? FeatureLevel.OLDEST_PEER : FeatureLevel.V0_7;
+        int least = durability.equals(Durabilities.NONE) && parameters.isEmpty()
+                ? FeatureLevel.OLDEST_PEER
+                : FeatureLevel.V0_7;
         return limits.stream().mapToInt(limit -> limit.policy().level()).reduce(least, Math::max);
     }
 

@@ -32,6 +32,7 @@ import io.quorate.core.controller.state.MetadataCodec;
 import io.quorate.core.controller.state.NewCluster;
 import io.quorate.core.controller.state.StateChanges;
 import io.quorate.core.message.HeartbeatResponse.NotActive;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ChangePlan;
 import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService.ClusterView;
@@ -77,9 +78,6 @@ public final class ControllerCore {
     public static final String AWAITS_SALVAGE =
             "This controller was recovered or restored from a stale snapshot and makes no changes. Run"
                     + " 'quorate salvage' first.";
-
-    private static final String NOT_ACTIVE =
-            "This controller is not active. Send the request to the active controller.";
 
     private final ControllerSettings settings;
     private final NewCluster newCluster;
@@ -250,7 +248,7 @@ public final class ControllerCore {
     /** Returns why this controller makes no change now; empty if it does. */
     private Optional<String> refusal(boolean isAllowedBeforeSalvage) {
         if (active.isEmpty()) {
-            return Optional.of(NOT_ACTIVE);
+            return Optional.of(AdminRequest.NOT_ACTIVE);
         }
         if (active.get().migration.isPending()) {
             return Optional.of(LevelMigration.PENDING);

@@ -4,15 +4,13 @@ import io.quorate.core.controller.output.ControllerEffect;
 import io.quorate.core.controller.output.ControllerEffect.AdminReply;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord;
+import io.quorate.core.port.AdminRequest;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Holds at most one admin request until its metadata record has been applied or has failed, and then replies. */
 final class PendingChange {
-    /** The error for a request whose proposal was not confirmed. */
-    static final String UNKNOWN_OUTCOME = "The change may not have been committed. Check, and try again.";
-
     private record Pending(long requestId, MetadataRecord record, BooleanSupplier isApplied) {}
 
     private Optional<Pending> pending = Optional.empty();
@@ -59,7 +57,7 @@ final class PendingChange {
     void reply(Consumer<ControllerEffect> effects) {
         pending.ifPresent(request -> effects.accept(new AdminReply(
                 request.requestId(),
-                request.isApplied().getAsBoolean() ? Optional.empty() : Optional.of(UNKNOWN_OUTCOME))));
+                request.isApplied().getAsBoolean() ? Optional.empty() : Optional.of(AdminRequest.UNKNOWN_OUTCOME))));
         pending = Optional.empty();
         proposed = false;
     }

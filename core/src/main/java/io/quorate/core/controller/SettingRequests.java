@@ -8,6 +8,7 @@ import io.quorate.core.controller.state.Growth;
 import io.quorate.core.controller.state.MetadataBatch;
 import io.quorate.core.controller.state.MetadataRecord;
 import io.quorate.core.controller.state.MetadataRecord.SettingsChanged;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ControllerService.SettingChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ final class SettingRequests {
     /** Replies to the proposed request. */
     void proposalCompleted(boolean committed, Consumer<ControllerEffect> effects) {
         proposed.ifPresent(request -> effects.accept(new ControllerEffect.AdminReply(
-                request.requestId, committed ? Optional.empty() : Optional.of(PendingChange.UNKNOWN_OUTCOME))));
+                request.requestId, committed ? Optional.empty() : Optional.of(AdminRequest.UNKNOWN_OUTCOME))));
         proposed = Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /** Puts a cluster's {@link Redundancy} into one line: what it survives, what it does not, and the next step. */
 final class SurvivalReport {
@@ -39,7 +40,24 @@ final class SurvivalReport {
     }
 
     Survival survival() {
-        return new Survival(text() + "." + relaxed(), available, durable);
+        return new Survival(text() + "." + expendable() + relaxed(), available, durable);
+    }
+
+    /** Of two nodes, the one with the vote keeps the leaders, so that the other may fail. */
+    private String expendable() {
+        SortedSet<String> voters = active.votes.voters();
+        Optional<String> keeper = voters.size() == 1 ? active.votes.nodeOf(voters.first()) : Optional.empty();
+        return keeper.filter(node -> active.workers.healthyProcesses() == 2
+                        && redundancy.down.isEmpty()
+                        && state.partitions().values().stream()
+                                .allMatch(partition -> partition.configuration().writeQuorum() == 1
+                                        && partition
+                                                .leader()
+                                                .filter(leader ->
+                                                        leader.process().id().equals(node))
+                                                .isPresent()))
+                .map(node -> " Writes need " + node + ", and continue if the other node fails.")
+                .orElse("");
     }
 
     private String relaxed() {

@@ -62,7 +62,7 @@ final class WorkerViews {
                 status(tracker, state.drained().contains(worker.id())),
                 Math.max(0, now.millisSince(tracker.lastHeartbeatNanos)),
                 Math.min(MAX_PHI, tracker.detector.phi(now.monotonicNanos())),
-                tracker.skewMillis,
+                tracker.lastingSkewMillis(),
                 leads.getOrDefault(worker.id(), 0),
                 holds.getOrDefault(worker.id(), 0),
                 tracker.software,

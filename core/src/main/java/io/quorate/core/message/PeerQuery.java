@@ -44,7 +44,11 @@ public record PeerQuery(Kind kind, List<Bytes> arguments) {
         /** From feature level 8. Returns the partition and the last log index of each replica, in one array. */
         LOG_ENDS,
         /** From feature level 8. Returns the name and the milliseconds of a running function, if any, of the given user or of all. */
-        RUNNING_FUNCTION
+        RUNNING_FUNCTION,
+        /** From feature level 8. Returns the version of the worker's access rules. */
+        ACCESS_VERSION,
+        /** From feature level 8. Returns the entries of ACL LOG, or clears them if there is an argument. */
+        ACL_LOG
     }
 
     public PeerQuery {

@@ -57,6 +57,11 @@ public interface AccessService {
     /** Runs the listener after each change of the rules. */
     default void onRulesChanged(Runnable listener) {}
 
+    /** Whether this is the secret of a token. Nothing is audited. */
+    default boolean isToken(String secret) {
+        return true;
+    }
+
     /**
      * Verifies credentials.
      *

@@ -10,6 +10,11 @@ import java.util.List;
  * ControllerService#submit}, to the active controller, which validates it and proposes a metadata record.
  */
 public sealed interface AdminRequest {
+    /** The error for a request whose proposal was not confirmed. After any other, nothing has changed. */
+    String UNKNOWN_OUTCOME = "The change may not have been committed. Check, and try again.";
+
+    String NOT_ACTIVE = "This controller is not active. Send the request to the active controller.";
+
     /** Whether a controller that awaits a salvage accepts the request. */
     default boolean allowedBeforeSalvage() {
         return switch (this) {

@@ -22,7 +22,15 @@ import java.util.Set;
  */
 public interface SearchEngine {
     /** The commands that need an index, and not only its definition. */
-    List<String> QUERIES = List.of("FT.SEARCH", "FT.AGGREGATE", "FT.INFO", "FT.CURSOR", "FT.TAGVALS");
+    List<String> QUERIES = List.of(
+            "FT.SEARCH",
+            "FT.AGGREGATE",
+            "FT.INFO",
+            "FT.CURSOR",
+            "FT.TAGVALS",
+            "FT.EXPLAIN",
+            "FT.EXPLAINCLI",
+            "FT.PROFILE");
 
     /** As a query, this command returns the keys that it is to delete: those that belong into the index, even if it is not built. */
     String MEMBERS = "FT.DROPINDEX";

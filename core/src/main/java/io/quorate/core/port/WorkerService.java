@@ -6,7 +6,9 @@ import io.quorate.api.ReadOutcome;
 import io.quorate.api.ReadRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.activity.HotKeys;
+import io.quorate.core.activity.Refusal;
 import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
@@ -128,6 +130,11 @@ public interface WorkerService {
 
     /** Returns what this worker's clients have done recently, without regard to permissions. */
     Activity activity();
+
+    /** Returns what the Redis clients have been refused, without the names that the reader may not see. */
+    default List<Refusal> refusals(Permissions reader) {
+        return List.of();
+    }
 
     record Activity(HotKeys.Rates rates, List<SlowRequests.Request> slowest) {}
 

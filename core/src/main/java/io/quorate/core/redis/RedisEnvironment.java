@@ -101,6 +101,22 @@ public interface RedisEnvironment {
         return Optional.empty();
     }
 
+    /**
+     * @param idleSeconds a lower bound
+     * @param frequency like Redis's logarithmic counter, from 0 to 255
+     */
+    record KeyUse(long idleSeconds, int frequency) {}
+
+    /** Notes that a client has read or written a key. */
+    default void used(Bytes storedKey, long nowNanos) {}
+
+    /** Notes that this worker has become a leader, which knows nothing of the earlier uses of its keys. */
+    default void startedLeading(long nowNanos) {}
+
+    default KeyUse useOf(Bytes storedKey) {
+        return new KeyUse(0, 0);
+    }
+
     /** Audits a command that the user's roles do not allow. */
     default void denied(String user, String command) {}
 

@@ -22,6 +22,8 @@ import io.quorate.core.key.Database;
 import io.quorate.core.log.ClockOffset;
 import io.quorate.core.message.KeyCounts;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /** The primitives, and the small types that several formats share. The hot path does not load this class. */
@@ -75,18 +77,24 @@ public final class Codecs {
             f.field(list(Database.COUNT, DATABASE), Durabilities::durable),
             f.field(list(Database.COUNT, DATABASE), Durabilities::relaxed)));
 
-    /** In the first byte, 1 stands for the profile, and 2 for durabilities at the end, which need feature level 8. */
+    private static final Codec<SortedMap<String, String>> PARAMETERS =
+            Codec.map(RedisConfig.MAX_PARAMETERS, NAME, text(1 << 16), TreeMap::new);
+
+    /** In the first byte, 1 stands for the profile, 2 for durabilities and 4 for parameters. These come last, and need feature level 8. */
     public static final Codec<RedisConfig> REDIS_CONFIG = Codec.record(f -> {
         int flags = f.field(
-                Codec.enumeration("form of Redis settings", 0, List.of(0, 1, 2, 3)),
-                config -> (config.profile() ? 1 : 0) | (config.durability().equals(Durabilities.NONE) ? 0 : 2));
+                Codec.enumeration("form of Redis settings", 0, List.of(0, 1, 2, 3, 4, 5, 6, 7)),
+                config -> (config.profile() ? 1 : 0)
+                        | (config.durability().equals(Durabilities.NONE) ? 0 : 2)
+                        | (config.parameters().isEmpty() ? 0 : 4));
         return new RedisConfig(
                 (flags & 1) != 0,
                 f.field(INT, RedisConfig::database),
                 f.field(FLAG, RedisConfig::redeliver),
                 f.field(FLAG, RedisConfig::allowFlush),
                 f.field(Codec.list(Database.COUNT, SIZE_LIMIT), RedisConfig::limits),
-                f.fieldIf((flags & 2) != 0, DURABILITIES, RedisConfig::durability, Durabilities.NONE));
+                f.fieldIf((flags & 2) != 0, DURABILITIES, RedisConfig::durability, Durabilities.NONE),
+                f.fieldIf((flags & 4) != 0, PARAMETERS, RedisConfig::parameters, RedisConfig.NONE.parameters()));
     });
 
     public static final Codec<List<KeyCounts>> KEY_COUNTS = list(

@@ -43,6 +43,7 @@ final class TrafficHistoryTest {
                     Optional.of(0L),
                     Optional.of(0L),
                     Optional.of(0L),
+                    Optional.empty(),
                     Optional.empty());
             samples.put(
                     worker,

@@ -43,10 +43,10 @@ class ControllerLoggingTest {
     void aPausedControllerWarnsOnceAMinute() {
         PauseLogger notes = new PauseLogger();
         for (int second = 0; second <= 60; second++) {
-            notes.paused((300 + second) * Now.NANOS_PER_MILLI, at(second * 1_000L), this::record);
+            notes.paused((1_300 + second) * Now.NANOS_PER_MILLI, at(second * 1_000L), this::record);
         }
         assertThat(logged).hasSize(2);
-        assertThat(logged.getFirst()).startsWith("this controller was paused for 300 ms: its machine is overloaded");
-        assertThat(logged.getLast()).startsWith("this controller was paused for 360 ms, the longest of 60 pauses");
+        assertThat(logged.getFirst()).startsWith("this controller was paused for 1300 ms: its machine is overloaded");
+        assertThat(logged.getLast()).startsWith("this controller was paused for 1360 ms, the longest of 60 pauses");
     }
 }

@@ -14,8 +14,10 @@ import io.quorate.core.access.Passwords;
 import io.quorate.core.access.Security;
 import io.quorate.core.controller.state.DeclarationV1;
 import io.quorate.core.key.Numbering;
+import io.quorate.core.port.AdminRequest;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.NewToken;
+import io.quorate.core.redis.AclUser;
 import io.quorate.core.wire.MalformedException;
 import io.quorate.http.controller.AdminApi.Access;
 import io.quorate.http.controller.AdminApi.CreateToken;
@@ -24,6 +26,7 @@ import io.quorate.http.controller.AdminApi.UserUpdate;
 import io.quorate.http.exchange.Certificates;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.message.ProblemException;
+import io.quorate.platform.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -31,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +43,7 @@ import java.util.function.UnaryOperator;
 /** Handles users, roles and tokens. */
 final class AccessHandler {
     private static final int DEFAULT_DAYS = 90;
+    private static final String OUTDATED = "This controller is not active, or has other users by now.";
     private static final JsonBody<UserUpdate> USER = new JsonBody<>(
             UserUpdate.class,
             JsonBody.LARGE,
@@ -68,13 +73,14 @@ final class AccessHandler {
         AccessRules rules = service.access();
         Access access = new Access(
                 AdminJson.name(rules.security()),
-                mapValues(rules.roles(), this::texts),
+                roles(rules),
                 mapValues(
                         rules.users(),
                         user -> new Access.User(
                                 user.roles(),
-                                !user.password().isEmpty(),
-                                user.oldPassword().isEmpty() ? Optional.empty() : Optional.of(true))),
+                                !user.hashes().isEmpty(),
+                                Optional.of(true).filter(_ -> user.hashes().size() > 1),
+                                Optional.of(true).filter(_ -> user.disabled()))),
                 mapValues(
                         rules.tokens(),
                         token -> new Access.Token(
@@ -82,6 +88,22 @@ final class AccessHandler {
                                 Instant.ofEpochMilli(token.endsMillis()).toString())),
                 Optional.of(service.redisConfig().numbering().sharded()));
         exchange.respond(access);
+    }
+
+    /** The role of a user with Redis's rules shows those, because its other grants count only where they allow a command. */
+    private Map<String, List<String>> roles(AccessRules rules) {
+        Map<String, List<String>> roles = mapValues(
+                rules.roles(),
+                grants -> texts(grants.stream()
+                        .filter(grant -> grant.kind() != Grant.Kind.ACL)
+                        .toList()));
+        rules.users().forEach((name, user) -> {
+            if (Declarations.isDeclared(rules, name) && rules.permissions(user).isRedisOnly()) {
+                AclUser shown = AclUser.of(rules, service.redisConfig().numbering(), name);
+                roles.put(Declarations.roleOf(name), List.of("redis:" + String.join(" ", shown.rules())));
+            }
+        });
+        return roles;
     }
 
     private static <A, B> Map<String, B> mapValues(Map<String, A> map, Function<A, B> function) {
@@ -168,6 +190,48 @@ final class AccessHandler {
         });
     }
 
+    /**
+     * Serves the commands of ACL, which the worker has authorized and audited. A change applies only to the version that it was
+     * made for, so one that is delayed cannot undo a later one.
+     */
+    void edit(Exchange exchange, Certificates certificates) {
+        if (service.access().security() == Security.REQUIRED && !certificates.isController(exchange.pipeline())) {
+            exchange.auditForbidden();
+            throw ProblemException.of(
+                    Problem.FORBIDDEN, "A separate worker cannot change users. Use 'quorate user' and 'quorate role'.");
+        }
+        DECLARATION.read(exchange, (body, _) -> {
+            AccessRules edit = decode(body.declaration());
+
+            if (!service.status().active() || service.access().version() + 1 != edit.version()) {
+                throw ProblemException.of(Problem.NOT_READY, OUTDATED);
+            }
+            AtomicBoolean isCurrent = new AtomicBoolean();
+            service.access(
+                    rules -> {
+                        isCurrent.set(rules.version() + 1 == edit.version());
+                        return isCurrent.get() ? Declarations.merge(rules, edit) : rules;
+                    },
+                    exchange.guarded(problem -> {
+                        if (!isCurrent.get()) {
+                            throw ProblemException.of(Problem.NOT_READY, OUTDATED);
+                        } else if (problem.isPresent()) {
+                            throw ProblemException.of(problemOf(problem.get()), Sentence.terminated(problem.get()));
+                        }
+                        exchange.empty(204);
+                    }));
+        });
+    }
+
+    private static Problem problemOf(String refusal) {
+        if (refusal.equals(AdminRequest.UNKNOWN_OUTCOME)) {
+            return Problem.DEADLINE;
+        }
+        return refusal.endsWith("Try again.") || refusal.equals(AdminRequest.NOT_ACTIVE)
+                ? Problem.NOT_READY
+                : Problem.BAD_REQUEST;
+    }
+
     private static AccessRules decode(String base64) {
         try {
             return DeclarationV1.decode(Bytes.wrap(Base64.getDecoder().decode(base64)));
@@ -238,7 +302,7 @@ final class AccessHandler {
         String name = exchange.path().split("/", 4)[3];
         if (!AccessRules.isName(name)) {
             throw ProblemException.badRequest(
-                    "A name must have 1 to 64 letters, digits, '.', '_', '-' or '@', and start with a letter or a digit.");
+                    "A name must have 1 to 128 letters, digits, '.', '_', '-' or '@', and start with a letter or a digit.");
         }
         return name;
     }

@@ -3,9 +3,11 @@ package io.quorate.http.controller;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.ALWAYS;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.api.Partitioner;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.RedisEndpoints;
 import io.quorate.core.message.HealthReport;
@@ -15,6 +17,7 @@ import io.quorate.core.port.Survival;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -38,6 +41,20 @@ public final class AdminApi {
         Optional<String> version();
 
         Optional<Integer> level();
+
+        @JsonIgnore
+        default boolean isUnreachable() {
+            return version().orElse("").isEmpty();
+        }
+
+        default String release() {
+            return version().filter(version -> !version.isEmpty()).orElse("unknown") + ", feature level "
+                    + level().orElse(FeatureLevel.FIRST);
+        }
+
+        default String describe() {
+            return id() + " (" + (isUnreachable() ? "unreachable" : release()) + ")";
+        }
     }
 
     /** The cluster's settings and their rollout to the partitions. */
@@ -209,7 +226,11 @@ public final class AdminApi {
 
     /** The request of {@code POST /default-limit}. An omitted member stays unchanged. */
     @JsonInclude(NON_ABSENT)
-    public record DefaultLimitUpdate(Optional<Long> maxBytes, Optional<String> policy, Optional<String> durability) {}
+    public record DefaultLimitUpdate(
+            Optional<Long> maxBytes,
+            Optional<String> policy,
+            Optional<String> durability,
+            Optional<SortedMap<String, String>> parameters) {}
 
     /** The request of {@code POST /admin/durability}. Without a database it sets the default, to which {@code default} returns one. */
     @JsonInclude(NON_ABSENT)
@@ -321,9 +342,10 @@ public final class AdminApi {
             Map<String, User> users,
             Map<String, Token> tokens,
             Optional<Integer> shardedDatabase) {
-        /** {@code oldPassword} is present, and true, during a rotation. */
+        /** {@code oldPassword} is present, and true, during a rotation, and {@code disabled} after Redis's rule {@code off}. */
         @JsonInclude(NON_ABSENT)
-        public record User(List<String> roles, boolean password, Optional<Boolean> oldPassword) {}
+        public record User(
+                List<String> roles, boolean password, Optional<Boolean> oldPassword, Optional<Boolean> disabled) {}
 
         /** {@code ends} is the expiry time. */
         public record Token(String user, String ends) {}

@@ -38,6 +38,10 @@ final class BackupHandler {
         service.flush(() -> respondWithStatus(exchange).accept(Optional.empty()));
     }
 
+    AdminApi.BackupStatus current() {
+        return response(service.status());
+    }
+
     /** The body of {@code /ui/api/backup}. */
     record Overview(AdminApi.BackupStatus status, Optional<BackupService.Timeline> timeline) {}
 

@@ -1,8 +1,6 @@
 package io.quorate.http.controller;
 
-import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.ControllerService;
-import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.core.port.ControllerService.ReplicaView;
@@ -14,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -31,10 +29,14 @@ final class ClusterDocument {
     private static final long SKEW_STEP_MILLIS = 500;
 
     private final ControllerService service;
+    private final GroupService group;
+    private final Supplier<Verdict.Facts> facts;
     private @Nullable TaggedContent cached;
     private long builtNanos;
 
-    ClusterDocument(ControllerService service) {
+    ClusterDocument(ControllerService service, GroupService group, Supplier<Verdict.Facts> facts) {
+        this.group = group;
+        this.facts = facts;
         this.service = service;
     }
 
@@ -50,7 +52,8 @@ final class ClusterDocument {
     private void write(JsonGenerator json) {
         ControllerStatus status = service.status();
         List<WorkerView> workers = service.workers();
-        ClusterView view = service.partitions();
+        Verdict.Facts known = facts.get();
+        AdminApi.Summary view = known.partitions().summary();
         json.writeObjectPropertyStart("controller");
         json.writeStringProperty("id", status.controller());
         ResponseJson.orNull(json, "cluster", status.cluster());
@@ -60,7 +63,7 @@ final class ClusterDocument {
         json.writeObjectPropertyStart("summary");
         json.writeNumberProperty("workersUp", status.workersUp());
         json.writeNumberProperty("workersRegistered", status.workersRegistered());
-        json.writeNumberProperty("partitions", view.partitions().size());
+        json.writeNumberProperty("partitions", view.partitions());
         json.writeNumberProperty("replicas", view.replicas());
         json.writeNumberProperty("writeQuorum", view.writeQuorum());
         json.writeNumberProperty("underReplicated", view.underReplicated());
@@ -69,13 +72,19 @@ final class ClusterDocument {
         json.writeNumberProperty("mapVersion", view.mapVersion());
 
         json.writeEndObject();
-        service.survival(view).ifPresent(survival -> {
+        json.writeName("verdict");
+        json.writeRawValue(AdminJson.write(Verdict.of(known)));
+        ResponseJson.objects(json, "consoles", group.members(), member -> {
+            json.writeStringProperty("id", member.id());
+            json.writeStringProperty("address", member.address());
+        });
+        view.survival().ifPresent(survival -> {
             json.writeName("survival");
             json.writeRawValue(AdminJson.write(survival));
         });
         json.writeStringProperty("partitioner", service.map().partitioner().toString());
         ResponseJson.objects(json, "workers", workers, worker -> worker(json, worker));
-        partitions(json, view.partitions(), positions(workers));
+        partitions(json, known.partitions().partitions(), positions(workers));
     }
 
     private static Map<String, Integer> positions(List<WorkerView> workers) {
@@ -96,18 +105,6 @@ final class ClusterDocument {
         json.writeNumberProperty("clockSkewMillis", worker.clockSkewMillis() / SKEW_STEP_MILLIS * SKEW_STEP_MILLIS);
         worker.voter().ifPresent(votes -> json.writeBooleanProperty("voter", votes));
         worker.degraded().ifPresent(cause -> json.writeStringProperty("degraded", cause));
-        List<List<Integer>> sharing = worker.busy().stream()
-                .map(HealthReport.PartitionLoad::databases)
-                .filter(databases -> databases.size() > 1)
-                .toList();
-        if (!sharing.isEmpty()) {
-            json.writeStringProperty(
-                    "sharing",
-                    sharing.stream()
-                            .map(databases ->
-                                    databases.stream().map(String::valueOf).collect(Collectors.joining(" and ")))
-                            .collect(Collectors.joining(", ")));
-        }
         json.writeNumberProperty("leads", worker.leads());
         json.writeNumberProperty("holds", worker.holds());
         json.writeName("redis");

@@ -12,6 +12,7 @@ import io.quorate.core.port.ControllerService.SettingsProgress;
 import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.http.controller.AdminApi.Health;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.monitor.ClusterMonitor;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /** Handles the read-only views of the cluster: health, workers, partitions and events. */
 final class ClusterHandler {
@@ -35,12 +37,16 @@ final class ClusterHandler {
     }
 
     void health(Exchange exchange) {
+        exchange.respond(health());
+    }
+
+    private Health health() {
         ControllerStatus status = service.status();
         List<Health.Release> controllers = new ArrayList<>();
         status.controllers()
                 .forEach((id, software) -> controllers.add(new Health.Release(
                         id, Optional.of(software.version()), Optional.of(software.level()), software.certified())));
-        Health health = new Health(
+        return new Health(
                 "controller up",
                 status.workersUp(),
                 status.workersRegistered(),
@@ -62,18 +68,25 @@ final class ClusterHandler {
                 Optional.of(controllers),
                 service.redisConfig().profile() ? Optional.of(true) : Optional.empty(),
                 machine(status.software()));
-        exchange.respond(health);
     }
 
     void workers(Exchange exchange) {
-        exchange.respond(new AdminApi.Workers(
-                service.workers().stream().map(view -> worker(view, exchange)).toList()));
+        exchange.respond(new AdminApi.Workers(workers(exchange::forClient)));
     }
 
-    private static AdminApi.Worker worker(WorkerView view, Exchange exchange) {
+    private List<AdminApi.Worker> workers(UnaryOperator<String> forClient) {
+        return service.workers().stream().map(view -> worker(view, forClient)).toList();
+    }
+
+    Verdict.Facts facts(AdminApi.BackupStatus backup, ClusterMonitor.Overview overview) {
+        return new Verdict.Facts(
+                health(), workers(UnaryOperator.identity()), partitions(), Optional.of(backup), Optional.of(overview));
+    }
+
+    private static AdminApi.Worker worker(WorkerView view, UnaryOperator<String> forClient) {
         return new AdminApi.Worker(
                 view.worker(),
-                exchange.forClient(view.address().http()),
+                forClient.apply(view.address().http()),
                 AdminJson.name(view.status()),
                 view.lastHeartbeatMillisAgo(),
                 view.address().peer(),
@@ -101,6 +114,10 @@ final class ClusterHandler {
     }
 
     void partitions(Exchange exchange) {
+        exchange.respond(partitions());
+    }
+
+    private AdminApi.Partitions partitions() {
         ClusterView view = service.partitions();
         SettingsProgress rollout = service.settingsProgress();
         Maintenance maintenance = service.maintenance();
@@ -122,7 +139,7 @@ final class ClusterHandler {
                 maintenance.salvages().stream().map(ClusterHandler::salvage).toList(),
                 service.map().partitioner().toString(),
                 service.survival(view));
-        exchange.respond(new AdminApi.Partitions(summary, view.partitions()));
+        return new AdminApi.Partitions(summary, view.partitions());
     }
 
     private static AdminApi.PastSalvage salvage(SalvageRecord salvage) {
@@ -131,9 +148,9 @@ final class ClusterHandler {
                 AdminJson.name(salvage.kind()), time, salvage.lostWorkers(), salvage.partitions());
     }
 
-    void events(Exchange exchange) {
-        exchange.respond(new AdminApi.Events(
-                service.events().stream().map(ClusterHandler::event).toList()));
+    void events(Exchange exchange, List<ClusterEvent> events) {
+        exchange.respond(
+                new AdminApi.Events(events.stream().map(ClusterHandler::event).toList()));
     }
 
     private static AdminApi.Event event(ClusterEvent event) {

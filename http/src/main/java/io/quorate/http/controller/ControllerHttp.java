@@ -65,6 +65,7 @@ public final class ControllerHttp {
     private final GroupService controllers;
     private final AccessHandler access;
     private final ClusterMonitor monitor;
+    private final BackupHandler backup;
     private final Context context;
     private final Probes probes;
     private final ControllerService service;
@@ -94,7 +95,8 @@ public final class ControllerHttp {
             RequestMeter meter) {
         this.upstream = new NodeHttpClient(vertx, dialer, settings.requestTimeoutMillis(), MAX_UPSTREAM_RESPONSE_BYTES);
         this.relay = new Relay(vertx, dialer, upstream, settings);
-        this.proxy = new ActiveControllerProxy(service, relay, new QuorumDiagnosis(controllers, upstream));
+        this.proxy =
+                new ActiveControllerProxy(service, relay, new QuorumDiagnosis(controllers, upstream, service::map));
         this.cluster = new ClusterHandler(service, controllers);
         RedisConfigChanges redisChanges = new RedisConfigChanges(service, upstream);
         this.redis = new RedisHandler(service, upstream, redisChanges);
@@ -106,9 +108,9 @@ public final class ControllerHttp {
         this.service = service;
         this.probes = new Probes(settings.certificates(), scrape);
         var heartbeat = new HeartbeatHandler(redisChanges, settings.access().gate(), mayReport);
-        var backup = new BackupHandler(backups);
+        this.backup = new BackupHandler(backups);
         this.table = new Routes(
-                Stream.of(routes(vertx, heartbeat, backup), consoleRoutes(backup), StaticFiles.routes())
+                Stream.of(routes(vertx, heartbeat), consoleRoutes(), StaticFiles.routes())
                         .flatMap(List::stream)
                         .toList(),
                 "; keys are served by the workers under /kv/{key}");
@@ -116,7 +118,7 @@ public final class ControllerHttp {
         this.listener = new HttpListener(vertx, context, settings, memory, table::permission, table::dispatch, meter);
     }
 
-    private List<Route> routes(Vertx vertx, HeartbeatHandler heartbeat, BackupHandler backup) {
+    private List<Route> routes(Vertx vertx, HeartbeatHandler heartbeat) {
         var admin = new AdminHandler(service);
         var group = new GroupHandler(controllers);
         var rollout = new DurabilityRollout(vertx, service, upstream);
@@ -124,6 +126,7 @@ public final class ControllerHttp {
                 post("/heartbeat", NODE, heartbeat::handle),
                 post("/default-limit", NODE, active(redis::defaultLimit)),
                 post("/declaration", NODE, exchange -> access.declare(exchange, settings.certificates())),
+                post("/acl", NODE, exchange -> access.edit(exchange, settings.certificates())),
                 get("/health", NONE, activeIfReachable(cluster::health)),
                 get(
                         "/map",
@@ -175,19 +178,40 @@ public final class ControllerHttp {
         return redis.scraped();
     }
 
-    private List<Route> consoleRoutes(BackupHandler backup) {
+    /** Active controller only. */
+    public Verdict verdict() {
+        return Verdict.of(facts());
+    }
+
+    private Verdict.Facts facts() {
+        return cluster.facts(backup.current(), monitor.overview());
+    }
+
+    /** A controller without a vote has no roles. */
+    private void whoAmI(Exchange exchange) {
+        (service.map().cluster().isPresent()
+                                || !settings.access().authenticates()
+                                || service.status().active()
+                        ? activeIfReachable(access::whoAmI)
+                        : active(access::whoAmI))
+                .accept(exchange);
+    }
+
+    private List<Route> consoleRoutes() {
         var login = new UiLoginHandler(settings.access(), service);
         Consumer<Exchange> worker = active(new WorkerProxy(service, relay)::handle);
         return List.of(
                 post("/ui/api/sign-in", NONE, active(login::signIn)),
-                post("/ui/api/sign-out", AUTHENTICATED, active(login::signOut)),
-                get("/ui/api/whoami", AUTHENTICATED, activeIfReachable(access::whoAmI)),
-                get("/ui/api/cluster", MONITOR, active(new ClusterDocument(service)::handle)),
-                get("/ui/api/events", MONITOR, active(cluster::events)),
+                post("/ui/api/sign-out", AUTHENTICATED, exchange -> login.signOut(exchange, this::active)),
+                get("/ui/api/whoami", AUTHENTICATED, this::whoAmI),
+                get("/ui/api/cluster", MONITOR, active(new ClusterDocument(service, controllers, this::facts)::handle)),
+                get("/ui/api/events", MONITOR, active(exchange -> cluster.events(exchange, monitor.events()))),
+                getWithoutHead("/history", NODE, monitor::history),
                 get("/ui/api/overview", MONITOR, active(monitor::overview)),
                 get("/ui/api/backup", MONITOR, active(backup::overview)),
                 get("/ui/api/keys", AUTHENTICATED, worker),
                 get("/ui/api/kv", AUTHENTICATED, worker),
+                getWithoutHead("/ui/api/largest", AUTHENTICATED, worker),
                 delete("/ui/api/kv", AUTHENTICATED, worker),
                 getWithoutHead("/ui/api/kv/{key}", AUTHENTICATED, worker),
                 put("/ui/api/kv/{key}", AUTHENTICATED, worker),
@@ -228,7 +252,7 @@ public final class ControllerHttp {
         return exchange -> proxy.activeOnly(exchange, handler);
     }
 
-    /** A controller without a vote has neither the roles nor the numbers of the databases, so it answers only as a last resort. */
+    /** A controller without a vote does not know the cluster, so it answers only as a last resort. */
     private Consumer<Exchange> activeIfReachable(Consumer<Exchange> handler) {
         return exchange -> proxy.activeOr(exchange, handler, _ -> handler.accept(exchange));
     }

@@ -30,7 +30,7 @@ final class RedisHandler {
                     + SizeLimit.MIN_BYTES);
     private static final JsonBody<AdminApi.DefaultLimitUpdate> DEFAULT_LIMIT = new JsonBody<>(
             AdminApi.DefaultLimitUpdate.class,
-            JsonBody.SMALL,
+            JsonBody.LARGE,
             "one or both members of {\"maxBytes\": 200000000, \"policy\": \"allkeys-lru\"}, with 0 bytes for no limit, or at least "
                     + SizeLimit.MIN_BYTES);
     private static final JsonBody<AdminApi.DurabilityUpdate> DURABILITY = new JsonBody<>(
@@ -105,7 +105,9 @@ final class RedisHandler {
     /** Serves CONFIG SET, which the worker has authorized and audited, and the settings of a node. */
     void defaultLimit(Exchange exchange) {
         DEFAULT_LIMIT.read(exchange, (update, json) -> {
-            DEFAULT_LIMIT.require(!json.isEmpty() && isLimit(update.maxBytes().orElse(0L)));
+            DEFAULT_LIMIT.require(!json.isEmpty()
+                    && isLimit(update.maxBytes().orElse(0L))
+                    && update.parameters().stream().allMatch(RedisConfig::areParameters));
             Optional<SizeLimit.Policy> policy =
                     update.policy().map(label -> SizeLimit.Policy.parse(label).orElseThrow(DEFAULT_LIMIT::invalid));
             Optional<Durability> durability =
@@ -114,7 +116,8 @@ final class RedisHandler {
                     exchange,
                     config -> config.withDefaultLimit(update.maxBytes(), policy)
                             .withDefaultDurability(
-                                    durability.orElse(config.durability().byDefault())),
+                                    durability.orElse(config.durability().byDefault()))
+                            .withParameters(update.parameters().orElse(config.parameters())),
                     () -> exchange.respond(defaultLimit()));
         });
     }

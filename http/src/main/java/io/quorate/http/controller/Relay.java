@@ -31,8 +31,9 @@ public final class Relay {
     /** The maximum number of concurrent watches. Each has its own connection, and one buffer if its client is slow. */
     public static final int MAX_STREAMS = 64;
 
-    /** Counting or deleting the keys with a prefix, a search, and the wait for the workers can take far longer than a request on one key. */
-    private static final List<String> SLOW_PATHS = List.of("/ui/api/kv", "/ui/api/search", "/admin/durability");
+    /** Counting, measuring or deleting the keys with a prefix, a search, and the wait for the workers can take far longer than a request on one key. */
+    private static final List<String> SLOW_PATHS =
+            List.of("/ui/api/kv", "/ui/api/largest", "/ui/api/search", "/admin/durability");
 
     private static final long SLOW_TIMEOUT_MILLIS = 120_000;
 

@@ -9,16 +9,17 @@ import io.quorate.core.port.AccessService.AuthResult;
 import io.quorate.core.port.ControllerService;
 import io.quorate.core.port.ControllerService.NewToken;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.SessionCookie;
 import io.quorate.http.message.ProblemException;
 import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Handles login and logout for the web UI. The session token is stored in an HttpOnly, SameSite cookie. */
 final class UiLoginHandler {
     private static final JsonBody<AdminApi.Login> LOGIN =
             new JsonBody<>(AdminApi.Login.class, JsonBody.SMALL, "{\"name\": \"…\", \"password\": \"…\"}");
     private static final Duration SESSION_TTL = Duration.ofHours(12);
-    private static final String COOKIE =
-            Exchange.SESSION_COOKIE + "=%s; Path=/; HttpOnly; SameSite=Strict; Max-Age=%d%s";
 
     private final AccessService access;
     private final ControllerService service;
@@ -55,21 +56,20 @@ final class UiLoginHandler {
         Token token = new Token(user, created.hash(), nowMillis + SESSION_TTL.toMillis());
         service.access(
                 rules -> rules.withWebSession(created.id(), token, nowMillis), JsonBody.onSuccess(exchange, () -> {
-                    cookie(exchange, created.secret(), SESSION_TTL.toSeconds());
+                    SessionCookie.set(exchange, service.map().cluster(), created.secret(), SESSION_TTL);
                     exchange.json(200, json -> json.writeStringProperty("user", user));
                 }));
     }
 
-    void signOut(Exchange exchange) {
-        service.access(
-                rules -> rules.withoutWebSession(exchange.caller().credentialHash()),
-                JsonBody.onSuccess(exchange, () -> {
-                    cookie(exchange, "", 0);
-                    exchange.json(200, json -> json.writeNullProperty("user"));
-                }));
+    /** The browser drops its cookie even if no controller is active to end the session. */
+    void signOut(Exchange exchange, UnaryOperator<Consumer<Exchange>> onActive) {
+        SessionCookie.clear(exchange, access);
+        onActive.apply(this::endSession).accept(exchange);
     }
 
-    private static void cookie(Exchange exchange, String token, long seconds) {
-        exchange.with("Set-Cookie", COOKIE.formatted(token, seconds, exchange.isEncrypted() ? "; Secure" : ""));
+    private void endSession(Exchange exchange) {
+        service.access(
+                rules -> rules.withoutWebSession(exchange.caller().credentialHash()),
+                JsonBody.onSuccess(exchange, () -> exchange.json(200, json -> json.writeNullProperty("user"))));
     }
 }

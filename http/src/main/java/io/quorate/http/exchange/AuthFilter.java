@@ -1,7 +1,5 @@
 package io.quorate.http.exchange;
 
-import io.netty.handler.codec.http.cookie.Cookie;
-import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Credentials;
 import io.quorate.core.port.AccessService;
@@ -38,7 +36,7 @@ final class AuthFilter {
     void admit(Exchange exchange, HttpServerRequest request, ClientConnection connection, Runnable next) {
         Permission permission = permissions.apply(exchange);
         Caller sender = access.authenticates() ? sender(exchange, connection) : connection.anonymous();
-        Optional<Credentials> credentials = permission == Permission.NONE ? Optional.empty() : credentials(request);
+        Optional<Credentials> credentials = permission == Permission.NONE ? Optional.empty() : credentials(exchange);
         if (credentials.isEmpty()) {
             admit(exchange, permission, sender, next);
             return;
@@ -105,9 +103,11 @@ final class AuthFilter {
         }
     }
 
-    private static Optional<Credentials> credentials(HttpServerRequest request) {
-        String header = request.getHeader(HttpHeaders.AUTHORIZATION);
-        return header == null ? cookie(request) : Optional.of(credentials(header));
+    private Optional<Credentials> credentials(Exchange exchange) {
+        String header = exchange.header("Authorization");
+        return header == null
+                ? SessionCookie.find(exchange, access).map(cookie -> new Credentials("", cookie.value()))
+                : Optional.of(credentials(header));
     }
 
     private static Credentials credentials(String header) {
@@ -130,17 +130,5 @@ final class AuthFilter {
         }
         throw ProblemException.badRequest(
                 "The Authorization header must be Basic with a user name and password, or Bearer with a" + " token.");
-    }
-
-    /** The cookie contains the token that the web console received at sign-in. */
-    private static Optional<Credentials> cookie(HttpServerRequest request) {
-        String header = request.getHeader(HttpHeaders.COOKIE);
-        return header == null
-                ? Optional.empty()
-                : ServerCookieDecoder.LAX.decode(header).stream()
-                        .filter(cookie -> cookie.name().equals(Exchange.SESSION_COOKIE))
-                        .map(Cookie::value)
-                        .findFirst()
-                        .map(token -> new Credentials("", token));
     }
 }

@@ -48,8 +48,6 @@ public final class Exchange {
     private static final int MAX_WHOLE_BODY_BYTES = 8 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
-    /** The session cookie of the web console. */
-    public static final String SESSION_COOKIE = "quorate-session";
 
     private static final String CHALLENGE = "Basic realm=\"quorate\", charset=\"UTF-8\"";
     private static final String CONSOLE_CHALLENGE = "Bearer realm=\"quorate\"";

@@ -5,6 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.activity.Refusal;
 import io.quorate.core.activity.SlowRequests;
 import io.quorate.core.key.Key;
 import io.quorate.core.key.Numbering;
@@ -25,10 +26,17 @@ import java.util.stream.Stream;
  * The body of {@code /activity} on a worker and of {@code /admin/activity} on a controller. A key is in {@code key}, or
  * in {@code keyBase64} if it is not UTF-8, and the number of its database in {@code db}. Each list starts with its highest item.
  *
+ * @param refused the latest first; release 0.6.0 reports none
  * @param unreported the workers whose clients are missing from it
  */
-public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Slow> slowest, List<String> unreported) {
+public record Activity(
+        List<HotKey> keys,
+        List<HotPartition> partitions,
+        List<Slow> slowest,
+        Optional<List<Refusal>> refused,
+        List<String> unreported) {
     static final int MAX_MERGED = 20;
+    private static final int MAX_REFUSALS = 100;
     private static final long NANOS_PER_MICRO = 1_000;
 
     @JsonInclude(NON_ABSENT)
@@ -82,6 +90,7 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
                 activity.slowest().stream()
                         .map(request -> slow(request, gateway, request.key().flatMap(visible), numbering))
                         .toList(),
+                Optional.of(worker.refusals(reader)),
                 List.of());
     }
 
@@ -114,6 +123,7 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
                 keys.stream().filter(hot -> hot.db().equals(db)).toList(),
                 partitions,
                 slowest.stream().filter(slow -> slow.db().equals(db)).toList(),
+                refused,
                 unreported);
     }
 
@@ -133,6 +143,8 @@ public record Activity(List<HotKey> keys, List<HotPartition> partitions, List<Sl
                         partitions.entrySet().stream().map(each -> new HotPartition(each.getKey(), each.getValue())),
                         HotPartition::perSecond),
                 highest(workers.stream().flatMap(worker -> worker.slowest().stream()), Slow::micros),
+                Optional.of(Refusal.merged(
+                        workers.stream().flatMap(worker -> worker.refused().orElse(List.of()).stream()), MAX_REFUSALS)),
                 unreported);
     }
 

@@ -10,6 +10,7 @@ import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.Now;
 import io.quorate.core.cluster.Software;
 import io.quorate.core.key.Database;
+import io.quorate.core.port.ClusterEvent;
 import io.quorate.core.port.ControllerService;
 import io.quorate.http.exchange.Certificates;
 import io.quorate.http.exchange.Exchange;
@@ -22,10 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Serves {@code /ui/api/overview} and {@code /admin/activity}. A standby polls the workers too, so that it has their
- * history when it becomes active. Confined to the controller's event loop.
+ * Serves {@code /ui/api/overview} and {@code /admin/activity}. A standby polls the workers too, and copies the events and
+ * the earlier traffic from the active controller, so that a failover loses neither. Confined to the controller's event loop.
  */
 public final class ClusterMonitor {
     /** A larger cluster is polled less often, so that the cost stays the same. */
@@ -43,7 +45,7 @@ public final class ClusterMonitor {
      * @param certificateEndMillis when this controller's certificate expires, if that is soon
      */
     @JsonInclude(NON_ABSENT)
-    record Overview(
+    public record Overview(
             long nowMillis,
             long intervalMillis,
             List<TrafficHistory.Point> points,
@@ -55,7 +57,10 @@ public final class ClusterMonitor {
             Optional<Long> certificateEndMillis) {}
 
     /** A worker's last sample, and its age. */
-    record Worker(long ageMillis, WorkerSample sample) {}
+    public record Worker(long ageMillis, WorkerSample sample) {}
+
+    /** The body of {@code /history}, which a standby copies from the active controller. */
+    record History(List<ClusterEvent> events, List<TrafficHistory.Point> points) {}
 
     private final Vertx vertx;
     private final ControllerService service;
@@ -64,6 +69,8 @@ public final class ClusterMonitor {
     private final TrafficHistory history = new TrafficHistory();
     private long timer = -1;
     private long ticks;
+    private List<ClusterEvent> events = List.of();
+    private boolean hasEarlierPoints;
 
     public ClusterMonitor(Vertx vertx, ControllerService service, NodeHttpClient upstream, Certificates certificates) {
         this.vertx = vertx;
@@ -100,6 +107,43 @@ public final class ClusterMonitor {
                     result -> result.read(WorkerSample.class).map(sample -> new TrafficHistory.Received(sample, now())),
                     samples -> history.add(service.map().workers().keySet(), samples, now()));
         }
+        ControllerService.ControllerStatus status = service.status();
+        if (status.active()) {
+            events = events();
+        } else if (!service.map().workers().isEmpty()) {
+            status.activeController().ifPresent(this::copyHistory);
+        }
+    }
+
+    private void copyHistory(String active) {
+        upstream.sendAll(
+                Map.of(
+                        active,
+                        Request.get(
+                                active, hasEarlierPoints ? "/history" : "/history?points", Map.of(), TIMEOUT_MILLIS)),
+                result ->
+                        result.read(History.class).filter(copy -> !copy.events().isEmpty()),
+                copies -> copies.values().forEach(copy -> {
+                    events = copy.events();
+                    history.prepend(copy.points());
+                    hasEarlierPoints = true;
+                }));
+    }
+
+    public void history(Exchange exchange) {
+        boolean withPoints = exchange.query(List.of("points")).flag("points");
+        exchange.respond(new History(
+                service.status().active() ? events() : List.of(), withPoints ? history.points() : List.of()));
+    }
+
+    /** Returns those of earlier active controllers, and then this one's. Active controller only. */
+    public List<ClusterEvent> events() {
+        List<ClusterEvent> own = service.events();
+        long firstMillis = own.isEmpty() ? Long.MAX_VALUE : own.getFirst().atMillis();
+        List<ClusterEvent> all = Stream.concat(
+                        events.stream().takeWhile(event -> event.atMillis() < firstMillis), own.stream())
+                .toList();
+        return all.subList(Math.max(0, all.size() - ClusterEvent.MAX_RETAINED), all.size());
     }
 
     private static Now now() {
@@ -108,6 +152,10 @@ public final class ClusterMonitor {
 
     public void overview(Exchange exchange) {
         exchange.query(List.of());
+        exchange.respond(overview());
+    }
+
+    public Overview overview() {
         Now now = now();
         Map<String, Worker> workers = new TreeMap<>();
         history.latest()
@@ -120,7 +168,7 @@ public final class ClusterMonitor {
         List<ControllerService.WorkerView> views = service.workers();
         Map<String, Software> releases = new TreeMap<>(status.controllers());
         views.forEach(worker -> releases.put(worker.worker(), worker.software()));
-        exchange.respond(new Overview(
+        return new Overview(
                 now.wallMillis(),
                 ticksPerPoll() * TrafficHistory.INTERVAL_MILLIS,
                 history.points(),
@@ -132,7 +180,7 @@ public final class ClusterMonitor {
                         .map(ControllerService.WorkerView::worker)
                         .toList(),
                 service.maintenance(),
-                certificates.imminentExpiry().map(Instant::toEpochMilli)));
+                certificates.imminentExpiry().map(Instant::toEpochMilli));
     }
 
     /** The workers authenticate the user themselves, and omit the keys that the user may not read. */

@@ -15,6 +15,7 @@ import io.quorate.core.key.Database;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.HeartbeatResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -131,8 +132,13 @@ public final class HeartbeatJson {
         if (response instanceof HeartbeatResponse.Accepted accepted) {
             if (accepted.redis().equals(RedisConfig.NONE)) {
                 members.remove("redis");
-            } else if (accepted.redis().durability().equals(Durabilities.NONE)) {
-                members.withObjectProperty("redis").remove("durability");
+            } else {
+                if (accepted.redis().durability().equals(Durabilities.NONE)) {
+                    members.withObjectProperty("redis").remove("durability");
+                }
+                if (accepted.redis().parameters().isEmpty()) {
+                    members.withObjectProperty("redis").remove("parameters");
+                }
             }
             if (!accepted.degraded()) {
                 members.remove("degraded");
@@ -179,6 +185,7 @@ public final class HeartbeatJson {
         addDefault(received.path("software"), MACHINE, "");
         addDefault(received.path("address"), "redis", RedisEndpoints.NONE);
         addDefault(received.path("redis"), "durability", Durabilities.NONE);
+        addDefault(received.path("redis"), "parameters", Map.of());
         addDefault(received.path("map"), "partitioner", Partitioner.SHA256);
         received.path("map").path("workers").forEach(address -> addDefault(address, "redis", RedisEndpoints.NONE));
         received.path("access").path("users").forEach(user -> addDefault(user, OLD_PASSWORD, ""));

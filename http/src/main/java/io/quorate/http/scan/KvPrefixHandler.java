@@ -146,6 +146,14 @@ public final class KvPrefixHandler {
         }
     }
 
+    public void largest(WorkerCalls calls) {
+        KeyPrefix scope = calls.keys(List.of(RequestKeys.DB, "prefix")).prefixOrAll();
+        calls.authorize("list", scope);
+        var _ = calls.partitioning();
+        new LargestScan(calls, scope, (scan, then) -> run(calls, scan, ClientRequest.Scan::new, then), admit())
+                .scan(Bytes.EMPTY);
+    }
+
     private void count(Request request) {
         if (Stream.of("limit", "cursor", "delimiters")
                 .anyMatch(name -> request.query().text(name).isPresent())) {

@@ -142,6 +142,7 @@ public final class WorkerHttp {
                 post("/batch", AUTHENTICATED, withCalls(BatchHandler::handle)),
                 post("/sessions", AUTHENTICATED, withCalls(SessionHandler::handle)),
                 get("/kv", AUTHENTICATED, withCalls(prefixes::list)),
+                getWithoutHead("/largest", AUTHENTICATED, withCalls(prefixes::largest)),
                 delete("/kv", AUTHENTICATED, withCalls(prefixes::delete)),
                 get(
                         "/collections/{key}",

@@ -16,7 +16,8 @@ class ActivityTest {
     }
 
     private static Activity worker(Activity.HotKey... keys) {
-        return new Activity(List.of(keys), List.of(new Activity.HotPartition(1, 5)), List.of(), List.of());
+        return new Activity(
+                List.of(keys), List.of(new Activity.HotPartition(1, 5)), List.of(), Optional.empty(), List.of());
     }
 
     @Test
@@ -37,6 +38,7 @@ class ActivityTest {
                         List.of(hot("spread", 4), hot("a", 3), hot("b", 2.5)),
                         List.of(new Activity.HotPartition(1, 10)),
                         List.of(),
+                        Optional.of(List.of()),
                         List.of("w3")));
     }
 }

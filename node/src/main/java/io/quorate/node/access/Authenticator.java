@@ -297,6 +297,11 @@ public final class Authenticator implements AccessService {
                                 && !rules.users().containsKey(AccessRules.DEFAULT_USER)));
     }
 
+    @Override
+    public boolean isToken(String secret) {
+        return byToken(new Credentials("", secret), access.rules(), "").isPresent();
+    }
+
     private Optional<Caller> byToken(Credentials credentials, AccessRules rules, String source) {
         String digest = Secrets.digest(credentials.secret());
         for (Token token : rules.tokens().values()) {

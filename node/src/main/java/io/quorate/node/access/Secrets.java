@@ -4,6 +4,7 @@ import io.quorate.core.Checksums;
 import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Passwords;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -50,10 +51,17 @@ public final class Secrets {
     /** Like {@link #hash(String, List)}, for a password of which only the {@link #digest} is known. */
     public static String hashOfDigest(String digest, List<String> known) {
         return known.stream()
-                .filter(hash ->
-                        hash.startsWith(OF_DIGEST) && matchesExactly(digest, hash.substring(OF_DIGEST.length())))
+                .filter(hash -> hasDigest(hash, digest))
                 .findFirst()
                 .orElseGet(() -> OF_DIGEST + hash(digest));
+    }
+
+    /** Whether the hash belongs to the password with this digest. For a hash of the password itself, that is unknown. */
+    public static boolean hasDigest(String hash, String digest) {
+        return hash.startsWith(OF_DIGEST)
+                ? matchesExactly(digest, hash.substring(OF_DIGEST.length()))
+                : MessageDigest.isEqual(
+                        hash.getBytes(StandardCharsets.UTF_8), (User.DIGEST + digest).getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -71,9 +79,9 @@ public final class Secrets {
                 .findFirst();
     }
 
-    private static boolean matchesExactly(String password, String hash) {
-        if (hash.startsWith(OF_DIGEST)) {
-            return matchesExactly(digest(password), hash.substring(OF_DIGEST.length()));
+    public static boolean matchesExactly(String password, String hash) {
+        if (hash.startsWith(OF_DIGEST) || hash.startsWith(User.DIGEST)) {
+            return hasDigest(hash, digest(password));
         }
         if (hash.equals(User.ANY_PASSWORD)) {
             return true;

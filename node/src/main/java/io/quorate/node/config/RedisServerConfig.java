@@ -1,6 +1,7 @@
 package io.quorate.node.config;
 
 import io.quorate.node.access.DeclaredUser;
+import io.quorate.node.access.UserEditor;
 import io.quorate.platform.tls.TlsOptions;
 import io.quorate.transfer.load.RedisFiles;
 import java.util.List;
@@ -20,8 +21,15 @@ public record RedisServerConfig(
         String savePoints,
         TlsOptions tls,
         List<DeclaredUser> users,
+        Optional<UserEditor> editor,
         String host,
         List<Integer> httpPorts) {
     static final RedisServerConfig NONE = new RedisServerConfig(
-            Optional.empty(), "", TlsOptions.DEFAULT, List.of(), Setting.HOST.defaultValue(), List.of());
+            Optional.empty(),
+            "",
+            TlsOptions.DEFAULT,
+            List.of(),
+            Optional.empty(),
+            Setting.HOST.defaultValue(),
+            List.of());
 }

@@ -3,6 +3,7 @@ package io.quorate.node.config;
 import io.netty.handler.ssl.ClientAuth;
 import io.quorate.node.access.AuditLog;
 import io.quorate.node.access.DeclaredUser;
+import io.quorate.node.access.UserEditor;
 import io.quorate.platform.tls.TlsOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param protectedMode empty unless it is set, with either value
  * @param tlsDirectory {@code TLS_DIR/<id>} if that directory exists, and otherwise TLS_DIR
  * @param users those of a Redis configuration
+ * @param editor present with such a configuration
  */
 public record SecurityConfig(
         Optional<Boolean> protectedMode,
@@ -24,6 +26,7 @@ public record SecurityConfig(
         Optional<Certificate> certificate,
         ClientAuth clientAuth,
         List<DeclaredUser> users,
+        Optional<UserEditor> editor,
         SecretSetting password,
         SecretSetting secret,
         Optional<Path> adminPasswordFile,
@@ -56,6 +59,7 @@ public record SecurityConfig(
                     default -> ClientAuth.OPTIONAL;
                 },
                 redis.users(),
+                redis.editor(),
                 new SecretSetting(settings, Setting.PASSWORD, Setting.PASSWORD_FILE),
                 new SecretSetting(settings, Setting.SECRET, Setting.SECRET_FILE),
                 settings.path(Setting.ADMIN_PASSWORD_FILE),

@@ -200,6 +200,16 @@ public enum Setting {
             "Maximum number of Redis connections of a worker. The limit on file descriptors may lower it.",
             WORKER,
             CLUSTER),
+    SLOWLOG_LOG_SLOWER_THAN(
+            range(-1, 999_999_999),
+            "100000",
+            "Microseconds from which SLOWLOG keeps a command, counted from its arrival to its reply; -1 for none.",
+            Role.NODE),
+    SLOWLOG_MAX_LEN(
+            range(0, 999_999_999),
+            "128",
+            "Number of commands that SLOWLOG keeps, of which 8 MiB are the most.",
+            Role.NODE),
     MAXMEMORY(
             size(0, SizeLimit.MAX_BYTES),
             "",

@@ -68,7 +68,7 @@ public record SettingType(String expected, Predicate<String> syntax) {
     static SettingType range(int min, int max) {
         return new SettingType(
                 "an integer from " + min + " to " + max,
-                text -> text.matches("\\d{1,9}") && Integer.parseInt(text) >= min && Integer.parseInt(text) <= max);
+                text -> text.matches("-1|\\d{1,9}") && Integer.parseInt(text) >= min && Integer.parseInt(text) <= max);
     }
 
     static SettingType port() {

@@ -13,8 +13,12 @@ import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Brings the password and the users of a node's configuration into the cluster's access rules, and then lets clients in.
  *
  * <p>The nodes of a cluster may disagree, for example while they are restarted one by one with a new password. So a node
- * changes the cluster only if its own configuration has changed since its last start, which its {@link NodeState}
+ * changes a user only if its own configuration of that user has changed since its last start, which its {@link NodeState}
  * records. A node that merely restarts never brings an old password back.
  */
 final class DeclaredUsers {
@@ -46,6 +50,9 @@ final class DeclaredUsers {
     private final NodeState state;
     private final Optional<AccessRules> earlier;
     private final NodeAccess access;
+
+    /** The users that an edit of the configuration has not touched, and that may have been changed with ACL since. */
+    private Set<String> untouched = Set.of();
 
     DeclaredUsers(List<DeclaredUser> users, NodeState state, NodeAccess access) {
         this.users = users;
@@ -71,6 +78,9 @@ final class DeclaredUsers {
             latest = access.awaitNewer(-1, ARRIVAL_MILLIS);
         }
         AccessRules rules = latest.get();
+        if (hasChanged && !rules.allowsAnonymous() && rules.hasAdministrator()) {
+            untouched = unchanged(earlier.orElseThrow(), configured);
+        }
         long comparedVersion = -1;
         for (int attempts = 1; ; attempts++) {
             if (!wanted(rules, own).equals(rules) && comparedVersion != rules.version()) {
@@ -109,8 +119,22 @@ final class DeclaredUsers {
         return users;
     }
 
+    private static Set<String> unchanged(AccessRules before, AccessRules now) {
+        return now.users().keySet().stream()
+                .filter(name ->
+                        Objects.equals(before.users().get(name), now.users().get(name))
+                                && Objects.equals(
+                                        before.roles().get(Declarations.roleOf(name)),
+                                        now.roles().get(Declarations.roleOf(name))))
+                .collect(Collectors.toSet());
+    }
+
     private AccessRules change(AccessRules own) {
-        return Declarations.replacing(earlier.orElse(Declarations.EMPTY), own);
+        AccessRules change = Declarations.replacing(earlier.orElse(Declarations.EMPTY), own);
+        for (String name : untouched) {
+            change = change.withoutUser(name);
+        }
+        return change;
     }
 
     private AccessRules wanted(AccessRules rules, AccessRules own) {
@@ -137,6 +161,19 @@ final class DeclaredUsers {
                     "This node no longer has a password, but the cluster keeps it. To open the cluster to everyone, run"
                             + " 'quorate config set security off' with that password.");
         }
+        store(own);
+        access.settle(rules.version());
+    }
+
+    /** Notes what ACL LOAD has read or ACL SAVE has written, so that the next start does not take it for an edit. */
+    void reread(List<DeclaredUser> now) {
+        Stream<DeclaredUser> password = users.stream()
+                .filter(user -> user.name().equals(AccessRules.DEFAULT_USER)
+                        && now.stream().noneMatch(other -> other.name().equals(user.name())));
+        store(DeclaredUser.declaration(Stream.concat(now.stream(), password).toList(), Declarations.EMPTY));
+    }
+
+    private void store(AccessRules own) {
         try {
             state.put(
                     Section.USERS,
@@ -149,7 +186,6 @@ final class DeclaredUsers {
                     "Cannot record the users ({}). The next start will apply this node's password again.",
                     e.toString());
         }
-        access.settle(rules.version());
     }
 
     private static boolean declaresDefault(AccessRules declaration) {

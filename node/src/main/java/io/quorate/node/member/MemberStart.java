@@ -136,6 +136,9 @@ public final class MemberStart {
                                 directory.state(),
                                 directory.identity().isFounder())
                         .applyTo(worker::apply);
+                if (directory.identity().isFounder()) {
+                    worker.share(node.config().worker().redis().parameters());
+                }
                 unmetParameters = List.of();
             }
         } catch (IOException e) {

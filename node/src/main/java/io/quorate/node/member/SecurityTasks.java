@@ -12,7 +12,6 @@ import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.text.Sentence;
 import io.quorate.platform.threads.Pause;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,6 +43,7 @@ final class SecurityTasks {
         this.network = node.config().network();
         this.client = new NodeClient(node.tls());
         this.users = node.access().map(access -> new DeclaredUsers(declared, start.state(), access));
+        users.ifPresent(own -> node.link().onUsersReread(own::reread));
         this.others = Stream.concat(node.config().member().seeds().stream(), start.identity().controllers().stream())
                 .filter(url -> !network.isOwn(url))
                 .distinct()
@@ -74,10 +74,7 @@ final class SecurityTasks {
 
     /** Only the active controller accepts it, so each is tried. */
     private Optional<String> declare(WorkerQueries worker, AccessRules declaration, List<String> controllers) {
-        String body = "{\"declaration\":\""
-                + Base64.getEncoder()
-                        .encodeToString(DeclarationV1.encode(declaration).toArray()) + "\"}";
-
+        String body = DeclarationV1.json(declaration);
         StringBuilder refusals = new StringBuilder();
         for (String controller : Stream.concat(
                         Stream.of(network.localUrl()), controllers.stream().filter(url -> !network.isOwn(url)))

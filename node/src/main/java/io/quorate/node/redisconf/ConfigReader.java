@@ -3,6 +3,7 @@ package io.quorate.node.redisconf;
 import io.quorate.api.Bytes;
 import io.quorate.core.redis.Glob;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Line;
 import io.quorate.platform.failure.FileFailure;
 import io.quorate.platform.text.Printable;
 import io.quorate.resp.protocol.InlineParser;

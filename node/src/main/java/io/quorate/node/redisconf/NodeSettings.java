@@ -1,8 +1,10 @@
 package io.quorate.node.redisconf;
 
 import io.quorate.node.access.DeclaredUser;
+import io.quorate.node.acl.AclEditor;
 import io.quorate.node.config.Hosts;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Line;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.PropertiesFile;
 import io.quorate.node.config.RedisServerConfig;
@@ -18,7 +20,7 @@ import java.util.Optional;
 
 /** Translates a configuration of Redis to that of a node. */
 public final class NodeSettings {
-    private static final int REDIS_PORT = 6_379;
+    static final int REDIS_PORT = 6_379;
     private static final int MAX_KEEPALIVE_SECONDS = 7_200;
     private static final int MAX_NUMBER = 999_999_999;
 
@@ -50,7 +52,9 @@ public final class NodeSettings {
 
     /** Adds the other ports, the users and Redis's files. This creates loggers, so logging must be configured by now. */
     public NodeConfig config() throws InvalidSettingsException {
-        List<DeclaredUser> users = Users.of(config, settings);
+        Users source = new Users(config, settings);
+        List<Line> lines = source.lines();
+        List<DeclaredUser> users = source.users(lines);
         // The HTTP API can do much of what renamed commands did, so it stays on this machine unless the user asks for
         // more.
         boolean staysLocal = !config.renames.isEmpty() && Hosts.isAlone(settings) && !settings.isGiven(Setting.HOST);
@@ -59,6 +63,7 @@ public final class NodeSettings {
                 config.savePoints(),
                 settings.isGiven(Setting.REDIS_TLS_PORT) ? TlsDirectives.of(config) : TlsOptions.DEFAULT,
                 users,
+                Optional.of(new AclEditor(Optional.of(source), source.context(lines), lines)),
                 staysLocal ? OtherPorts.LOOPBACK : OtherPorts.host(settings, config, users, inImage),
                 OtherPorts.httpPorts(settings));
         try {

@@ -5,6 +5,7 @@ import io.quorate.node.access.Authenticator;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.config.Hosts;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Line;
 import io.quorate.node.config.Network;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Setting;

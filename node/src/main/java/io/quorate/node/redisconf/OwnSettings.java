@@ -1,5 +1,6 @@
 package io.quorate.node.redisconf;
 
+import io.quorate.node.config.Line;
 import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
 import java.util.Collections;

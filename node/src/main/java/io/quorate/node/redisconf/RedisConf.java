@@ -2,6 +2,7 @@ package io.quorate.node.redisconf;
 
 import io.quorate.api.Bytes;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Line;
 import io.quorate.platform.files.Resources;
 import io.quorate.platform.text.Printable;
 import io.quorate.transfer.load.RedisFiles;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,20 +84,44 @@ public final class RedisConf {
     public static RedisConf read(
             List<String> arguments, Map<String, String> environment, InputStream input, Path workingDirectory)
             throws InvalidSettingsException {
+        List<InvalidSettingsException> refused = new ArrayList<>();
+        RedisConf config = read(arguments, environment, input, workingDirectory, refused::add);
+        if (!refused.isEmpty()) {
+            throw refused.getFirst();
+        }
+        return config;
+    }
+
+    /** Like the other, but leaves out the lines that are refused, and reports each. */
+    static RedisConf read(
+            List<String> arguments,
+            Map<String, String> environment,
+            InputStream input,
+            Path workingDirectory,
+            Consumer<InvalidSettingsException> refused)
+            throws InvalidSettingsException {
         ConfigReader reader = ConfigReader.read(arguments, environment, input, workingDirectory);
         RedisConf config = new RedisConf(workingDirectory, reader.standardInput());
         for (Line line : reader.lines) {
-            config.add(line);
+            try {
+                config.add(line);
+            } catch (InvalidSettingsException invalid) {
+                refused.accept(invalid);
+            }
         }
         for (Refusal refusal : Refusal.values()) {
             Line line = config.refusable.get(refusal);
-            if (line != null && (!refusal.concernsTls() || config.port(Directive.TLS_PORT, 0) > 0)) {
-                refusal.check(line);
+            try {
+                if (line != null && (!refusal.concernsTls() || config.port(Directive.TLS_PORT, 0) > 0)) {
+                    refusal.check(line);
+                }
+            } catch (InvalidSettingsException invalid) {
+                refused.accept(invalid);
             }
         }
         Optional<Line> dir = config.line(Directive.DIR);
         if (dir.isPresent() && !Files.isDirectory(config.directory())) {
-            throw dir.get().error("is " + config.directory() + ", which is not a directory. Create it.");
+            refused.accept(dir.get().error("is " + config.directory() + ", which is not a directory. Create it."));
         }
         return config;
     }

@@ -1,6 +1,7 @@
 package io.quorate.node.redisconf;
 
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Line;
 import java.util.List;
 import java.util.Locale;
 

@@ -9,7 +9,10 @@ import io.quorate.core.key.Database;
 import io.quorate.core.key.Numbering;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.Secrets;
+import io.quorate.node.acl.AclEditor;
+import io.quorate.node.acl.UserRules;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Line;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
 import java.nio.file.Path;
@@ -20,16 +23,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Collects the users of a configuration, from its {@code user} lines or its {@code aclfile}, and {@code requirepass}. */
-final class Users {
+record Users(RedisConf config, Settings settings) implements AclEditor.Source {
     private static final DeclaredUser OPEN = new DeclaredUser(DEFAULT_USER, List.of(), true, AccessRules.ALL_GRANTS);
-    private static final int REDIS_DATABASES = 16;
 
-    private Users() {}
+    @Override
+    public Optional<Path> file() throws InvalidSettingsException {
+        return config.path(Directive.ACLFILE);
+    }
 
-    static List<DeclaredUser> of(RedisConf config, Settings settings) throws InvalidSettingsException {
+    @Override
+    public boolean hasOwnPassword() {
+        return hasOwnPassword(settings);
+    }
+
+    @Override
+    public UserRules.Context context(List<Line> lines) throws InvalidSettingsException {
         boolean hasAllChannels = config.choice(Directive.ACL_PUBSUB_DEFAULT, "resetchannels", "allchannels")
                 .equals("allchannels");
-        List<Line> lines = lines(config);
         Map<String, Line> roles = new LinkedHashMap<>();
         for (Line line : lines) {
             if (isRole(line)
@@ -37,13 +47,20 @@ final class Users {
                 throw line.error("needs a name that no other role has.");
             }
         }
-        var context = new UserRules.Context(
+        return new UserRules.Context(
                 hasAllChannels,
                 config.text(Directive.TLS_AUTH_CLIENTS_USER, "off").equalsIgnoreCase("cn"),
                 new Numbering(settings.givenNumber(Setting.REDIS_DATABASE)
                         .orElse(RedisConfig.NONE.withProfile(true).database())),
-                Math.min(config.number(Directive.DATABASES, REDIS_DATABASES, 1, Integer.MAX_VALUE), Database.COUNT),
+                Math.min(
+                        config.number(Directive.DATABASES, UserRules.Context.REDIS_DATABASES, 1, Integer.MAX_VALUE),
+                        Database.COUNT),
                 roles);
+    }
+
+    @Override
+    public List<DeclaredUser> users(List<Line> lines) throws InvalidSettingsException {
+        UserRules.Context context = context(lines);
         Map<String, DeclaredUser> users = new LinkedHashMap<>();
         for (Line line : lines.stream().filter(each -> !isRole(each)).toList()) {
             DeclaredUser user = UserRules.translate(line, context);
@@ -79,7 +96,8 @@ final class Users {
         return line.name().equals(Directive.ROLE.text());
     }
 
-    private static List<Line> lines(RedisConf config) throws InvalidSettingsException {
+    @Override
+    public List<Line> lines() throws InvalidSettingsException {
         Optional<Line> naming = config.nonEmpty(Directive.ACLFILE);
         if (naming.isEmpty()) {
             return config.users;

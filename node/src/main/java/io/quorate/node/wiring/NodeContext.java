@@ -7,6 +7,8 @@ import io.quorate.http.exchange.HttpSettings;
 import io.quorate.node.access.Authenticator;
 import io.quorate.node.access.NodeAccess;
 import io.quorate.node.access.StartupGate;
+import io.quorate.node.access.UserEditor;
+import io.quorate.node.acl.AclEditor;
 import io.quorate.node.config.Network;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Role;
@@ -60,6 +62,10 @@ public record NodeContext(
         } catch (IOException notLinux) {
             return "";
         }
+    }
+
+    public UserEditor userEditor() {
+        return config.security().editor().orElse(AclEditor.WITHOUT_FILE);
     }
 
     public boolean hasBothRoles() {

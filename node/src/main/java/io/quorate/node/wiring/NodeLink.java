@@ -3,6 +3,7 @@ package io.quorate.node.wiring;
 import io.quorate.core.cluster.NodeController;
 import io.quorate.core.message.HeartbeatResponse;
 import io.quorate.http.outgoing.HeartbeatClient;
+import io.quorate.node.access.DeclaredUser;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ public final class NodeLink {
     public final CompletableFuture<Boolean> shutdownRequested = new CompletableFuture<>();
 
     private volatile Consumer<List<String>> controllersListener = _ -> {};
+    private volatile Consumer<List<DeclaredUser>> usersListener = _ -> {};
     private volatile Contact contact = new Contact.None("none has ended");
     private volatile Optional<NodeController> controller = Optional.empty();
     private volatile Optional<String> activeController = Optional.empty();
@@ -44,6 +46,15 @@ public final class NodeLink {
 
     public void learned(List<String> controllers) {
         controllersListener.accept(controllers);
+    }
+
+    public void onUsersReread(Consumer<List<DeclaredUser>> listener) {
+        usersListener = listener;
+    }
+
+    /** Reports the users that the node's configuration has now. It may block. */
+    public void usersReread(List<DeclaredUser> users) {
+        usersListener.accept(users);
     }
 
     /** Empty unless the worker is part of a node. */

@@ -141,7 +141,14 @@ class FoundingTest {
         Files.createDirectories(files.dataDirectory());
         NodeConfig nested = NodeConfig.of(
                 Settings.of(Role.NODE, Map.of(Setting.PORT, port)),
-                new RedisServerConfig(Optional.of(files), "", TlsOptions.DEFAULT, List.of(), "127.0.0.1", List.of()),
+                new RedisServerConfig(
+                        Optional.of(files),
+                        "",
+                        TlsOptions.DEFAULT,
+                        List.of(),
+                        Optional.empty(),
+                        "127.0.0.1",
+                        List.of()),
                 false);
         MemberMarker.write(nested);
         Files.delete(files.directory().resolve(".quorate.member"));

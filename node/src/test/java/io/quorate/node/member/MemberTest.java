@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MemberTest {
     private static NodeConfig onPorts(List<Integer> ports) throws Exception {
-        RedisServerConfig redis =
-                new RedisServerConfig(Optional.empty(), "", TlsOptions.DEFAULT, List.of(), "127.0.0.1", ports);
+        RedisServerConfig redis = new RedisServerConfig(
+                Optional.empty(), "", TlsOptions.DEFAULT, List.of(), Optional.empty(), "127.0.0.1", ports);
         return NodeConfig.of(Settings.of(Role.NODE, Map.of(Setting.REDIS_PORT, "6379")), redis, false);
     }
 

@@ -2,6 +2,7 @@ package io.quorate.node.redisconf;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Settings;
@@ -32,5 +33,10 @@ final class Configs {
 
     static NodeConfig node(String lines) throws InvalidSettingsException {
         return new NodeSettings(ofLines(lines), false).config();
+    }
+
+    static List<DeclaredUser> users(String lines) throws InvalidSettingsException {
+        Users source = new Users(ofLines(lines), settings(""));
+        return source.users(source.lines());
     }
 }

@@ -42,7 +42,6 @@ class DirectiveTablesTest {
         List<String> lines =
                 section("Users").filter(line -> line.startsWith("user ")).toList();
 
-        assertThat(Users.of(Configs.ofLines(String.join(";", lines)), Configs.settings("")))
-                .hasSize(4);
+        assertThat(Configs.users(String.join(";", lines))).hasSize(4);
     }
 }

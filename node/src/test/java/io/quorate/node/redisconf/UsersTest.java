@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UsersTest {
     private static List<DeclaredUser> users(String lines) throws InvalidSettingsException {
-        return Users.of(Configs.ofLines(lines), Configs.settings(""));
+        return Configs.users(lines);
     }
 
     private static String text(List<Grant> grants) {
@@ -116,7 +116,7 @@ class UsersTest {
         app on +@all -@danger       ; -@danger, which names no command
         app on db=0 +get (db=1 +set) ; different databases
         app on role=missing         ; which no line defines
-        app on (~a* +get            ; unknown word
+        app on (~a* +get            ; unmatched parenthesis
         app on hunter2              ; unknown word as its rule 2
         app on #hunter2             ; not 64 lowercase
         app on >a <hunter2          ; removes a password

@@ -44,7 +44,7 @@ public final class AclCategories {
 
     /** RediSearch declares the categories of its commands, which do not follow from their flags. All are in search too. */
     private static final Map<String, Set<String>> SEARCH = Map.of(
-            "read", names("FT.AGGREGATE FT.CURSOR FT.SEARCH FT.TAGVALS"),
+            "read", names("FT.AGGREGATE FT.CURSOR FT.PROFILE FT.SEARCH FT.TAGVALS"),
             "write", names("FT.DROP FT.DROPINDEX"),
             "admin", names("FT._LIST"),
             "slow", names("FT._LIST FT.DROP FT.DROPINDEX FT.TAGVALS"),

@@ -224,6 +224,17 @@ public record CommandSpec<H>(
         return true;
     }
 
+    /** Returns the first key that {@link #isAllowed} has no permission for. */
+    public Optional<Bytes> deniedKey(Arguments arguments, Database database, Permissions permissions) {
+        return keys(arguments).stream()
+                .filter(key -> {
+                    boolean writes = changes(arguments, key, permissions.isRedisOnly());
+                    Bytes stored = database.stored(key);
+                    return !(writes ? permissions.canWrite(stored) : permissions.canRead(stored));
+                })
+                .findFirst();
+    }
+
     /** @param isLikeRedis whether a script that may write counts as changing its keys, before it has run */
     boolean changes(Arguments arguments, Bytes key, boolean isLikeRedis) {
         return (isLikeRedis && family == CommandFamily.SCRIPT && !flags.contains(READONLY))

@@ -13,12 +13,13 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
 import io.quorate.core.redis.Keyspace;
 import io.quorate.core.redis.LeaderCommand;
+import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** OBJECT ENCODING and MEMORY USAGE, which key browsers send for every key that they show. */
+/** OBJECT and MEMORY USAGE, which key browsers send for every key that they show. */
 public final class ObjectCommands {
 
     /** The longest value that Redis encodes as {@code embstr}. */
@@ -36,23 +37,43 @@ public final class ObjectCommands {
 
     public static List<CommandSpec<LeaderCommand>> all() {
         return List.of(
-                KEY.reads("OBJECT", -2, "Returns the encoding of a value.", ObjectCommands::encoding)
+                KEY.reads("OBJECT", -2, "Returns the encoding of a value, or how it is used.", ObjectCommands::object)
                         .withKeys(2, 2, 1),
                 KEY.reads("MEMORY", -2, "Estimates the size of a key and its value.", ObjectCommands::usage)
                         .withKeys(2, 2, 1));
     }
 
-    /** Replies with the encoding that Redis would choose for the value in SET. */
-    private static Reply encoding(Arguments arguments, Keyspace keyspace) throws CommandException {
-        if (arguments.keyword(1).equals("REFCOUNT") && arguments.count() == 3) {
-            return keyspace.exists(arguments.at(2)) ? Reply.ONE : Reply.NULL;
-        }
-        if (!arguments.keyword(1).equals("ENCODING")) {
+    private static Reply object(Arguments arguments, Keyspace keyspace) throws CommandException {
+        String subcommand = arguments.keyword(1);
+        if (!List.of("ENCODING", "REFCOUNT", "FREQ", "IDLETIME").contains(subcommand)) {
             throw Errors.subcommand("OBJECT", arguments.at(1));
         }
         if (arguments.count() != 3) {
-            throw Errors.arity("object|encoding");
+            throw Errors.arity("object|" + subcommand);
         }
+        if (subcommand.equals("ENCODING")) {
+            return encoding(arguments, keyspace);
+        }
+        if (!keyspace.exists(arguments.at(2))) {
+            return Reply.NULL;
+        }
+        Bytes stored = keyspace.storedKey(arguments.at(2));
+        RedisEnvironment.KeyUse use = keyspace.context().environment().useOf(stored);
+        // A write over HTTP shows only in the record.
+        long unchangedMillis = keyspace.partition()
+                .unexpired(stored)
+                .map(record -> keyspace.context().nowMillis() - record.modifiedMillis())
+                .orElse(0L);
+        return new Reply.Int(
+                switch (subcommand) {
+                    case "FREQ" -> use.frequency();
+                    case "IDLETIME" -> Math.clamp(unchangedMillis / 1_000, 0, use.idleSeconds());
+                    default -> 1;
+                });
+    }
+
+    /** Replies with the encoding that Redis would choose for the value in SET. */
+    private static Reply encoding(Arguments arguments, Keyspace keyspace) {
         return keyspace.stored(arguments.at(2))
                 .map(value -> Reply.bulk(open(value, keyspace)
                         .map(ObjectCommands::encoding)

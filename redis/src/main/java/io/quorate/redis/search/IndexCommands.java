@@ -56,6 +56,9 @@ public final class IndexCommands {
                 reads("FT.INFO", 2, "Describes an index.", IndexCommands::query),
                 reads("FT.SEARCH", -3, "Finds the keys that match a query.", IndexCommands::query),
                 reads("FT.AGGREGATE", -3, "Groups, sorts and transforms the results of a query.", IndexCommands::query),
+                reads("FT.EXPLAIN", -3, "Shows how a query is read.", IndexCommands::query),
+                reads("FT.EXPLAINCLI", -3, "Shows how a query is read, as a list of lines.", IndexCommands::query),
+                reads("FT.PROFILE", -5, "Runs a query, and times each of its parts.", IndexCommands::query),
                 reads("FT.TAGVALS", 3, "Lists the values of a tag field.", IndexCommands::query),
                 // A gateway marks the retry of a request only if it may write, and a repeated read would skip rows.
                 reads("FT.CURSOR", -4, "Reads or deletes a cursor of FT.AGGREGATE.", IndexCommands::query)

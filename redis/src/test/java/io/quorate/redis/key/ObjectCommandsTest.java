@@ -16,7 +16,7 @@ class ObjectCommandsTest {
         OBJECT ENCODING long      | raw
         OBJECT ENCODING none      | nil
         OBJECT ENCODING           | "ERR wrong number of arguments for 'object|encoding' command"
-        OBJECT FREQ n             | ERR unknown subcommand 'FREQ'. Try OBJECT HELP.
+        OBJECT SIZE n             | ERR unknown subcommand 'SIZE'. Try OBJECT HELP.
         MEMORY USAGE n            | 23
         MEMORY USAGE n SAMPLES 0  | 23
         MEMORY USAGE n SAMPLES -1 | ERR syntax error

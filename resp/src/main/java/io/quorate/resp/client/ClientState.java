@@ -5,10 +5,13 @@ import io.quorate.api.Problem;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.activity.HotKeys;
+import io.quorate.core.activity.Refusal.Reason;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
+import io.quorate.core.redis.Reply;
 import io.quorate.platform.heap.ClientMemory;
 import io.quorate.resp.discovery.AddressLists;
 import io.quorate.resp.discovery.Node;
@@ -22,7 +25,10 @@ import io.quorate.resp.pubsub.Subscriber;
 import io.quorate.resp.pubsub.Topic;
 import io.quorate.resp.pubsub.Tracker;
 import io.quorate.resp.scan.DatabaseScans;
+import io.quorate.resp.stats.OwnErrors;
+import io.quorate.resp.stats.RefusalLog;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +71,9 @@ public final class ClientState {
 
     /** The memory of the keys that KEYS or SCAN has found so far. */
     public long listingBytes;
+
+    /** The calls of SCAN since the last one with the cursor 0. */
+    public long scanCalls;
 
     /** Whether the client has begun the handshake of a replica. */
     public boolean isReplica;
@@ -234,7 +243,48 @@ public final class ClientState {
 
     /** Audits that the client may not run the command, and returns the reason. */
     public Denial deny(String command) {
-        return settings.access().deny(caller, command);
+        return deny(command, Reason.COMMAND, command.toLowerCase(Locale.ROOT).replace(' ', '|'), Optional.empty());
+    }
+
+    /**
+     * @param what for the audit log
+     * @param object the command, key or channel, for ACL LOG
+     */
+    public Denial deny(String what, Reason reason, String object, Optional<Bytes> storedKey) {
+        Denial denial = settings.access().deny(caller, what);
+        if (denial.problem() == Problem.FORBIDDEN || permissions().allowsAnything()) {
+            log(reason, lastCommand, RefusalLog.shortened(object), storedKey, user());
+        }
+        return denial;
+    }
+
+    /** An unknown name is not kept, because it may be a password in the wrong place. */
+    public void failedToAuthenticate(String user) {
+        boolean isKnown = settings.access().rules().users().containsKey(user);
+        log(Reason.AUTH, lastCommand, lastCommand, Optional.empty(), isKnown ? user : "(unknown)");
+    }
+
+    /** Counts the errors in a reply that Redis would not have returned. */
+    public void countRefusals(String command, Reply reply) {
+        if (reply instanceof Reply.ErrorReply(String text) && !isLoader()) {
+            OwnErrors.recognize(command, text, settings.mode() == ServerMode.CLUSTER)
+                    .ifPresent(own -> log(own.reason(), own.command(), own.detail(), Optional.empty(), user()));
+        } else if (reply instanceof Reply.Array(List<Reply> items)) {
+            items.stream().filter(Reply.ErrorReply.class::isInstance).forEach(item -> countRefusals(command, item));
+        }
+    }
+
+    private void log(Reason reason, String command, String detail, Optional<Bytes> storedKey, String user) {
+        String label = Errors.abbreviate(name.isEmpty() ? library : name);
+        var subject = new RefusalLog.Subject(
+                reason,
+                command,
+                detail,
+                storedKey.map(HotKeys::shortened),
+                transaction == null ? "toplevel" : "multi",
+                user,
+                label.isEmpty() ? address() : address() + " (" + label + ")");
+        shared().refusals().add(subject, reason.isDenial() ? line().strip() : "");
     }
 
     /** Rejects and audits a command, such as {@code CLIENT LIST}, unless the user may run it. */
@@ -248,7 +298,7 @@ public final class ClientState {
     /** Like {@link #require}, for a command that the user may run, but that reaches keys which it does not name. */
     public void requireKeys(boolean areAllowed, String command) throws CommandException {
         if (!areAllowed) {
-            deny(command);
+            deny(command, Reason.KEY, "*", Optional.empty());
             throw Errors.keyNotAllowed();
         }
     }

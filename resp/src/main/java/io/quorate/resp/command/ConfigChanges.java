@@ -10,6 +10,7 @@ import io.quorate.platform.net.DescriptorBudget;
 import io.quorate.resp.client.ClientState;
 import io.quorate.resp.client.Prepared;
 import io.quorate.resp.execution.ServerOptions;
+import io.quorate.resp.execution.ServerParameters;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,8 +109,10 @@ final class ConfigChanges {
                     ofProcess.put(name, value);
                 }
             }
-            case ServerOptions.TIMEOUT -> ofProcess.put(name, integer(name, value, 0, Integer.MAX_VALUE));
-            case ServerOptions.MAX_CLIENTS ->
+            case ServerParameters.SLOWLOG_MICROS -> ofProcess.put(name, integer(name, value, -1, Long.MAX_VALUE));
+            case ServerParameters.SLOWLOG_LENGTH -> ofProcess.put(name, integer(name, value, 0, Long.MAX_VALUE));
+            case ServerParameters.TIMEOUT -> ofProcess.put(name, integer(name, value, 0, Integer.MAX_VALUE));
+            case ServerParameters.MAX_CLIENTS ->
                 ofProcess.put(name, integer(name, value, 1, DescriptorBudget.PROCESS.maxClients()));
             default -> {
                 String text = value.toLowerCase(Locale.ROOT);
@@ -152,7 +155,7 @@ final class ConfigChanges {
                 .longValue();
     }
 
-    private static String integer(String name, String value, int min, int max) throws CommandException {
+    private static String integer(String name, String value, long min, long max) throws CommandException {
         if (!value.matches("-?\\d{1,18}")) {
             throw failed(name, "argument couldn't be parsed into an integer");
         }
@@ -220,7 +223,7 @@ final class ConfigChanges {
     }
 
     private void changeProcess() {
-        client.settings.server().changed().putAll(ofProcess);
+        client.shared().parameters().change(ofProcess);
         client.settings.server().snapshots().ifPresent(snapshots -> savePoints.ifPresent(snapshots::changeSavePoints));
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.resp.client.Prepared;
 import io.quorate.resp.discovery.ServerMode;
 import io.quorate.resp.execution.Listeners;
 import io.quorate.resp.execution.ServerOptions;
+import io.quorate.resp.execution.ServerParameters;
 import io.quorate.resp.execution.Snapshots;
 import io.quorate.resp.stats.SlowLog;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ final class ConfigCommand {
                 yield Prepared.ofAction(() -> {
                     client.registry.resetStats();
                     client.shared().keyspace().reset();
+                    client.shared().refusals().clear(false);
                 });
             }
             default -> throw Errors.subcommand("CONFIG", arguments.at(1));
@@ -65,23 +67,21 @@ final class ConfigCommand {
     private static Prepared rewrite(Arguments arguments, ClientState client) throws CommandException {
         Subcommands.requireArity(arguments, arguments.count() == 2);
         client.require(client.permissions().admin(), "CONFIG REWRITE");
-        ServerOptions server = client.settings.server();
-        return new Prepared.Immediate(() -> new TreeMap<>(server.changed())
-                .entrySet().stream()
-                        .filter(each -> !ConfigChanges.isWithoutEffect(each.getKey(), each.getValue())
-                                && !each.getValue()
-                                        .equals(String.valueOf(
-                                                server.configured().get(each.getKey()))))
-                        .findFirst()
-                        .<Reply>map(each -> Errors.failure("ERR Rewriting config file: Quorate does not write it. Set "
-                                + each.getKey() + " there, or a restart undoes that change"))
-                        .orElse(Reply.OK));
+        ServerParameters parameters = client.shared().parameters();
+        return new Prepared.Immediate(() -> parameters.changed().entrySet().stream()
+                .filter(each -> !ConfigChanges.isWithoutEffect(each.getKey(), each.getValue())
+                        && (each.getKey().equals("save")
+                                || !each.getValue().equals(parameters.configured(each.getKey()))))
+                .findFirst()
+                .<Reply>map(each -> Errors.failure("ERR Rewriting config file: Quorate does not write it. Set "
+                        + each.getKey() + " there, or a restart undoes that change"))
+                .orElse(Reply.OK));
     }
 
     /** All but {@code notify-keyspace-events}, which a partition must be asked for. */
     private static Map<String, String> values(ClientState client) {
         Map<String, String> values = new HashMap<>(CONSTANTS);
-        values.putAll(client.settings.server().changed());
+        values.putAll(client.shared().parameters().changed());
         values.putAll(client.shared().rewrites().parameters);
         addConnections(client, values);
         values.put("daemonize", Boolean.getBoolean("quorate.daemon") ? "yes" : "no");
@@ -93,9 +93,10 @@ final class ConfigCommand {
         values.put(ConfigChanges.MAXMEMORY, Long.toString(limit.maxBytes()));
         values.put(ConfigChanges.POLICY, limit.policy().label());
         values.put("proto-max-bulk-len", Integer.toString(client.settings.maxValueBytes()));
-        values.put("slowlog-log-slower-than", Long.toString(SlowLog.THRESHOLD_MICROS));
-        values.put("slowlog-max-len", Integer.toString(SlowLog.MAX_ENTRIES));
-        values.put("latency-monitor-threshold", Long.toString(SlowLog.THRESHOLD_MICROS / 1_000));
+        ServerParameters.Values own = client.settings.parameters();
+        values.put(ServerParameters.SLOWLOG_MICROS, Integer.toString(own.slowMicros()));
+        values.put(ServerParameters.SLOWLOG_LENGTH, Integer.toString(own.slowEntries()));
+        values.put("latency-monitor-threshold", Long.toString(SlowLog.SPIKE_MILLIS));
         values.put("latency-tracking-info-percentiles", "50 99 99.9");
         String followers = Integer.toString(Math.max(0, client.gateway.map().writeQuorum() - 1));
         String master = client.settings
@@ -127,8 +128,10 @@ final class ConfigCommand {
         values.put("unixsocket", listeners.socket().map(Path::toString).orElse(""));
         values.put("unixsocketperm", Integer.toOctalString(listeners.socketMode()));
         values.put("tcp-keepalive", Integer.toString(client.settings.keepAliveSeconds()));
-        values.put(ServerOptions.TIMEOUT, Integer.toString(server.idleTimeoutSeconds()));
-        values.put(ServerOptions.MAX_CLIENTS, Integer.toString(server.maxClients()));
+        values.put(
+                ServerParameters.TIMEOUT,
+                Integer.toString(client.settings.parameters().idleSeconds()));
+        values.put(ServerParameters.MAX_CLIENTS, Integer.toString(client.settings.maxClients()));
         if (client.settings.access().rules().security() != Security.REQUIRED) {
             // Otherwise there is only a hash.
             values.put("requirepass", "");

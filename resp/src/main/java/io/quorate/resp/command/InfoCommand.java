@@ -252,7 +252,7 @@ final class InfoCommand {
             cluster_connections:0
             """.formatted(
                         registry.all().size(),
-                        client.settings.server().maxClients(),
+                        client.settings.maxClients(),
                         registry.blocked(),
                         registry.all().stream()
                                 .filter(each -> each.subscriber.isSubscribed())

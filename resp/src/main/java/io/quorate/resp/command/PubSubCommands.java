@@ -4,6 +4,7 @@ import static io.quorate.redis.command.CommandFamily.PUBSUB;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.activity.Refusal;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -136,7 +137,7 @@ public final class PubSubCommands {
         Permissions permissions = client.permissions();
         for (Topic topic : topics) {
             if (!topic.isAllowedBy(permissions)) {
-                client.deny(command);
+                client.deny(command, Refusal.Reason.CHANNEL, Errors.abbreviate(topic.name()), Optional.empty());
                 throw Errors.channelNotAllowed();
             }
         }

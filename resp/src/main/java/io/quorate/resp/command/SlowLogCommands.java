@@ -3,7 +3,6 @@ package io.quorate.resp.command;
 import static io.quorate.redis.command.CommandFamily.SERVER;
 
 import io.quorate.core.access.Permissions;
-import io.quorate.core.key.Key;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.Errors;
@@ -20,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** SLOWLOG, COMMANDLOG and LATENCY. An entry shows its key only to a user who may read that key. */
+/** SLOWLOG, COMMANDLOG and LATENCY.  */
 final class SlowLogCommands {
     private static final int DEFAULT_COUNT = 10;
     private static final int BAR_WIDTH = 40;
@@ -117,24 +116,23 @@ final class SlowLogCommands {
                         .filter(number -> number >= -1)
                         .orElseThrow(() -> new CommandException("ERR count should be greater than or equal to -1"));
 
+        int length = client.settings.parameters().slowEntries();
         return switch (subcommand) {
             case "GET" ->
-                Prepared.ofReply(new Reply.Array(log.entries.stream()
-                        .limit(count < 0 ? SlowLog.MAX_ENTRIES : count)
+                Prepared.ofReply(new Reply.Array(log.trim(length).stream()
+                        .limit(count < 0 ? length : count)
                         .map(entry -> reply(entry, client.permissions()))
                         .toList()));
-            case "LEN" -> new Prepared.Immediate(() -> new Reply.Int(log.entries.size()));
-            default -> Prepared.ofAction(log.entries::clear);
+            case "LEN" ->
+                new Prepared.Immediate(() -> new Reply.Int(log.trim(length).size()));
+            default -> Prepared.ofAction(() -> log.trim(0));
         };
     }
 
     private static Reply reply(SlowLog.Entry entry, Permissions reader) {
-        List<Reply> args = new ArrayList<>(List.of(Reply.bulk(entry.command())));
-        entry.storedKey()
-                .filter(reader::canRead)
-                .flatMap(Key::of)
-                .ifPresent(key -> args.add(new Reply.Bulk(key.name())));
-        int omitted = entry.arguments() + 1 - args.size();
+        List<Reply> args = new ArrayList<>();
+        entry.argumentsFor(reader).forEach(argument -> args.add(new Reply.Bulk(argument)));
+        int omitted = entry.count() - args.size();
         if (omitted > 0) {
             args.add(Reply.bulk("... (" + omitted + " more arguments)"));
         }

@@ -7,9 +7,12 @@ import io.quorate.core.redis.Reply;
 import io.quorate.redis.command.CommandSpec;
 import io.quorate.resp.client.Preparation;
 import io.quorate.resp.client.Prepared;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,10 +22,15 @@ public final class Subcommands {
     /** Each line is a command and one of its subcommands. */
     private static final String USAGE = """
         ACL CAT [<category>]
+        ACL DELUSER <user> ...
         ACL DRYRUN <user> <command> [<arg> ...]
         ACL GENPASS [<bits>]
         ACL GETUSER <user>
         ACL LIST
+        ACL LOAD
+        ACL LOG [<count>|RESET]
+        ACL SAVE
+        ACL SETUSER <user> [<rule> ...]
         ACL USERS
         ACL WHOAMI
         CLIENT CACHING (YES|NO)
@@ -87,6 +95,8 @@ public final class Subcommands {
         MEMORY USAGE <key> [SAMPLES <count>]
         MODULE LIST
         OBJECT ENCODING <key>
+        OBJECT FREQ <key>
+        OBJECT IDLETIME <key>
         OBJECT REFCOUNT <key>
         PUBSUB CHANNELS [<pattern>]
         PUBSUB NUMPAT
@@ -129,6 +139,17 @@ public final class Subcommands {
         return SUBCOMMANDS.getOrDefault(command, List.of()).stream()
                 .filter(line -> line.split(" ", 2)[0].equals(subcommand))
                 .findFirst();
+    }
+
+    /** Returns the names of all commands, and of subcommands as in {@code object|encoding}, in lower case. {@code xinfo|*} stands for all. */
+    public static Set<String> names(Collection<String> commands) {
+        return commands.stream()
+                .flatMap(name -> Stream.concat(
+                        Stream.of(name),
+                        Stream.concat(SUBCOMMANDS.getOrDefault(name, List.of("*")).stream(), Stream.of("HELP"))
+                                .map(line -> name + "|" + line.split(" ", 2)[0])))
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
     }
 
     /** Returns empty for a command without subcommands. */

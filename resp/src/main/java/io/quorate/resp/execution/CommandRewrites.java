@@ -14,9 +14,8 @@ import java.util.Set;
 public final class CommandRewrites {
     private static final String DEFAULT_SCORER = "TFIDF";
 
-    public static final CommandRewrites NONE = new CommandRewrites("", 1, DEFAULT_SCORER);
-
-    private static final Set<String> QUERIES = Set.of("FT.SEARCH", "FT.AGGREGATE");
+    private static final Set<String> QUERIES =
+            Set.of("FT.SEARCH", "FT.AGGREGATE", "FT.EXPLAIN", "FT.EXPLAINCLI", "FT.PROFILE");
 
     /** A query's options follow the command, the index and the query string. */
     private static final int FIRST_OPTION = 3;
@@ -43,7 +42,7 @@ public final class CommandRewrites {
         }
         this.parameters =
                 Map.of("search-default-dialect", Integer.toString(dialect), "search-default-scorer", scorerName);
-        this.maxNameBytes = Bytes.utf8(renames).length() + "FT.AGGREGATE".length();
+        this.maxNameBytes = Bytes.utf8(renames).length() + "FT.EXPLAINCLI".length();
         for (String rename : renames.isBlank() ? new String[0] : renames.strip().split("\\s+", -1)) {
             String[] names = Arguments.keyword(Bytes.utf8(rename)).split("=", 2);
             Optional<String> command = commands.getOrDefault(names[0], Optional.of(names[0]));
@@ -71,14 +70,17 @@ public final class CommandRewrites {
 
     /** The defaults come first, so that the options of the query override them. */
     private Arguments rewrite(Arguments given, String command) {
-        boolean needsDefaults = !defaults.isEmpty() && QUERIES.contains(command) && given.count() >= FIRST_OPTION;
+        int first = command.equals("FT.PROFILE") && given.count() > FIRST_OPTION
+                ? FIRST_OPTION + (given.keyword(FIRST_OPTION).equals("LIMITED") ? 3 : 2)
+                : FIRST_OPTION;
+        boolean needsDefaults = !defaults.isEmpty() && QUERIES.contains(command) && given.count() >= first;
         if (!needsDefaults && command.equals(given.keyword(0))) {
             return given;
         }
         List<Bytes> argv = new ArrayList<>(given.argv());
         argv.set(0, Bytes.utf8(command.toLowerCase(Locale.ROOT)));
         if (needsDefaults) {
-            argv.addAll(FIRST_OPTION, defaults);
+            argv.addAll(first, defaults);
         }
         return new Arguments(argv);
     }

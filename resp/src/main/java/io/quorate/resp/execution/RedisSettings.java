@@ -5,6 +5,7 @@ import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.key.Numbering;
 import io.quorate.core.port.AccessService;
 import io.quorate.platform.heap.ClientMemory;
+import io.quorate.platform.net.DescriptorBudget;
 import io.quorate.resp.discovery.Discovery;
 import io.quorate.resp.discovery.ServerMode;
 import java.util.BitSet;
@@ -77,5 +78,14 @@ public record RedisSettings(
     /** Returns the slots to which commands on the whole keyspace are limited, if they are. */
     public Optional<BitSet> slots() {
         return mode == ServerMode.CLUSTER ? Optional.of(discovery.slots()) : Optional.empty();
+    }
+
+    public ServerParameters.Values parameters() {
+        return shared.parameters().values();
+    }
+
+    /** The limit on the connections of one loop, which is lower than the setting if there are fewer file descriptors. */
+    public int maxClients() {
+        return Math.min(parameters().maxClients(), DescriptorBudget.PROCESS.maxClients());
     }
 }

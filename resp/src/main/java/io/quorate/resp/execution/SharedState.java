@@ -13,6 +13,7 @@ import io.quorate.resp.pubsub.Subscriptions;
 import io.quorate.resp.pubsub.Tracking;
 import io.quorate.resp.stats.KeyspaceStats;
 import io.quorate.resp.stats.Migrations;
+import io.quorate.resp.stats.RefusalLog;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -29,13 +30,14 @@ public record SharedState(
         Monitors monitors,
         KeyspaceStats keyspace,
         Migrations migrations,
-        CommandRewrites rewrites) {
+        RefusalLog refusals,
+        ServerParameters parameters) {
     /** See {@link Subscriptions#Subscriptions} for the last two parameters. Subscriptions may take twice {@code maxUnsentBytes}. */
     public static SharedState of(
             PeerQueries peers,
             Scheduler scheduler,
             ScriptEngine engine,
-            CommandRewrites rewrites,
+            ServerParameters parameters,
             BiConsumer<FeedRequest, Consumer<FeedOutcome>> leaders,
             long maxUnsentBytes) {
         return new SharedState(
@@ -51,6 +53,11 @@ public record SharedState(
                 new Monitors(peers, scheduler),
                 new KeyspaceStats(),
                 new Migrations(),
-                rewrites);
+                new RefusalLog(System::currentTimeMillis),
+                parameters);
+    }
+
+    public CommandRewrites rewrites() {
+        return parameters.values().rewrites();
     }
 }

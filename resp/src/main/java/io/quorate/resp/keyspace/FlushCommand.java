@@ -5,6 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Partitioning;
 import io.quorate.api.WriteRequest;
+import io.quorate.core.activity.Refusal;
 import io.quorate.core.key.Database;
 import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.CommandException;
@@ -72,8 +73,11 @@ public final class FlushCommand {
                         (partition, done) -> flush.clear(selected, partition, done),
                         callback);
             } else {
-                callback.accept(Errors.of(
-                        client.deny(client.gateway.service().numbering().describe("FLUSHDB", selected))));
+                callback.accept(Errors.of(client.deny(
+                        client.gateway.service().numbering().describe("FLUSHDB", selected),
+                        Refusal.Reason.COMMAND,
+                        "flushdb",
+                        Optional.empty())));
             }
         });
     }

@@ -32,6 +32,15 @@ public final class ScanCommand {
     /** Limits the pages per call beyond those that COUNT needs, so that a scan of empty partitions returns promptly. */
     private static final int MAX_SPARE_PAGES = 64;
 
+    /**
+     * A page costs far more than a key. So a long iteration with Redis's default COUNT, such as that of {@code redis-cli --bigkeys},
+     * gets larger and larger pages.
+     */
+    private static final int USUAL_COUNT = 10;
+
+    private static final int CALLS_PER_STEP = 100;
+    private static final int MAX_STEPS = 25;
+
     /** A larger reply grows only while the clients have memory to spare. */
     private static final long UNCOUNTED_BYTES = 2L * ScanRequest.MAX_BYTES;
 
@@ -69,7 +78,10 @@ public final class ScanCommand {
 
         this.options = options;
         this.callback = callback;
-        this.left = options.count();
+        client.scanCalls = cursor == 0 ? 0 : client.scanCalls + 1;
+        this.left = options.count() == USUAL_COUNT
+                ? USUAL_COUNT * Math.clamp(client.scanCalls / CALLS_PER_STEP, 1, MAX_STEPS)
+                : options.count();
         this.pagesLeft = MAX_SPARE_PAGES + options.count() / ScanRequest.MAX_LIMIT;
     }
 

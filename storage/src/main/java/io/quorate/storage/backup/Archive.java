@@ -163,6 +163,11 @@ public final class Archive {
         return this;
     }
 
+    /** Whether there is no label, and so no backup. */
+    public boolean isEmpty() {
+        return names(LABELS).isEmpty();
+    }
+
     private UUID owner() {
         return names(LABELS).stream()
                 .findFirst()

@@ -1,5 +1,6 @@
 package io.quorate.storage.backup;
 
+import io.quorate.core.access.AccessRules;
 import io.quorate.core.backup.BackupFile;
 import io.quorate.core.backup.BackupFile.FullBackup;
 import io.quorate.core.backup.BackupFile.Increment;
@@ -143,6 +144,11 @@ public final class Catalog {
 
     Coverage coverage() {
         return coverage;
+    }
+
+    /** Returns the latest users and roles. */
+    public AccessRules access() {
+        return archive.label().access();
     }
 
     /** See {@link Archive#redisConfig}. */

@@ -60,9 +60,18 @@ public final class CatalogWriter {
         return restorable;
     }
 
+    /** Whether the next addition writes the label again, which would hide that it was gone. */
+    public boolean relabels(Archive.Label label) {
+        return !labelled.equals(Optional.of(label));
+    }
+
+    public boolean isEmptied() {
+        return archive.isEmpty();
+    }
+
     /** The addition is durable when this method returns. */
     public void add(CatalogPage more, Archive.Label label) {
-        if (!labelled.equals(Optional.of(label))) {
+        if (relabels(label)) {
             relabel(label);
         }
         if (more.equals(CatalogPage.EMPTY)) {

@@ -15,6 +15,10 @@ public final class RestoredSettings {
 
     /** @param own the settings of the cluster that is being restored */
     public static RedisConfig of(Archive archive, RestorePoint.Location location, RedisConfig own) {
+        return stored(archive, location, own).withParameters(own.parameters());
+    }
+
+    private static RedisConfig stored(Archive archive, RestorePoint.Location location, RedisConfig own) {
         RestorePoint point = archive.restorePoint(location);
         Optional<RedisConfig> label = archive.redisConfig();
         if (label.isEmpty() && point.redis().isEmpty()) {

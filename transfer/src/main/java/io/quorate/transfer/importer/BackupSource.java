@@ -1,5 +1,6 @@
 package io.quorate.transfer.importer;
 
+import io.quorate.api.Bytes;
 import io.quorate.api.KeyedRecord;
 import io.quorate.core.collection.CollectionType;
 import io.quorate.core.key.Database;
@@ -16,19 +17,27 @@ import io.quorate.transfer.key.Warnings;
 import io.quorate.transfer.key.WholeKey;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
  * The keys of a backup, followed by their definitions.
  *
  * @param numbers returns the database that receives one of the backup
+ * @param onlyKey the stored key to which the source is limited; it then has no definitions
  */
-public record BackupSource(Replay replay, ToIntFunction<Database> numbers, Warnings warnings) implements KeySource {
+public record BackupSource(Replay replay, Optional<Bytes> onlyKey, ToIntFunction<Database> numbers, Warnings warnings)
+        implements KeySource {
     @Override
     public void copyTo(KeyTarget target) throws IOException, CommandFailedException {
         for (Iterator<KeyedRecord> records = replay.records(); records.hasNext(); ) {
             KeyedRecord each = records.next();
-            target.write(StoredItems.read(read(replay, each), numbers).orElseThrow());
+            if (onlyKey.map(each.key()::equals).orElse(true)) {
+                target.write(StoredItems.read(read(replay, each), numbers).orElseThrow());
+            }
+        }
+        if (onlyKey.isPresent()) {
+            return;
         }
         for (Item indexes : StoredIndexes.of(replay.indexes(), replay.scope().name(), numbers, warnings::lose)) {
             target.write(indexes);

@@ -1,6 +1,7 @@
 package io.quorate.transfer.migrate;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quorate.platform.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,15 +24,19 @@ public final class Compatibility {
                     + "|_ft\\..*|ft\\._.*ifn?x|search\\.cluster.*");
 
     /** Operators and their tools send these, so one that Quorate lacks is only a warning. */
-    private static final Pattern OPERATIONAL = Pattern.compile(
-            "(acl|config|latency|memory)\\|.*|client\\|(un)?pause|script\\|debug|ft\\.(config|explain|profile).*");
+    private static final Pattern OPERATIONAL =
+            Pattern.compile("(acl|config|latency|memory)\\|.*|client\\|(un)?pause|script\\|debug|ft\\.config.*");
 
     /** In the sharded keyspace, these need keys with one hash tag. */
     private static final Pattern ONE_PARTITION = Pattern.compile(
             "(eval|fcall|[sz](union|inter|diff)).*|b?(rpoplpush|lmove|[lz]mpop)|b[lr]pop|bzpop.*|smove|bitop|zrangestore|geosearchstore");
 
     /** @param isProblem whether something would not work; otherwise it is a warning */
-    public record Finding(@JsonProperty("problem") boolean isProblem, String text) {}
+    public record Finding(@JsonProperty("problem") boolean isProblem, String text) {
+        public String line() {
+            return (isProblem ? "Problem: " : "Warning: ") + Printable.of(text);
+        }
+    }
 
     private Compatibility() {}
 
@@ -40,10 +45,23 @@ public final class Compatibility {
      * @param supported the commands of the target, and its subcommands such as {@code object|encoding}, in lower case
      * @param becomesSharded whether keys that share a server are spread over partitions
      */
-    static List<Finding> of(Map<String, String> source, Set<String> supported, boolean becomesSharded) {
+    static List<Finding> ofCommands(Map<String, String> source, Set<String> supported, boolean becomesSharded) {
+        return commandsRun(source).stream()
+                .flatMap(name -> ofCommand(name, supported, becomesSharded).stream())
+                .toList();
+    }
+
+    /** Judges whether the source can have a migration as its replica. */
+    static List<Finding> ofReplication(Map<String, String> source) {
         List<Finding> findings = new ArrayList<>();
-        commandsRun(source)
-                .forEach(name -> ofCommand(name, supported, becomesSharded).ifPresent(findings::add));
+        commandsRun(source).stream()
+                .filter(name -> name.startsWith("flush"))
+                .forEach(
+                        name -> findings.add(
+                                new Finding(
+                                        false,
+                                        "The source has run " + name.toUpperCase(Locale.ROOT)
+                                                + ", which needs ALLOW_FLUSH=yes or the Redis profile, and makes a migration start again.")));
         if (source.getOrDefault("lua-replicate-commands", "").equals("no")) {
             findings.add(new Finding(
                     true,
@@ -99,11 +117,10 @@ public final class Compatibility {
         String command = name.split("\\|", 2)[0];
         String used = "The source has run " + name.replace('|', ' ').toUpperCase(Locale.ROOT) + ", which ";
         if (name.equals("swapdb")
-                || !(supported.contains(name) || ADMINISTRATIVE.matcher(command).matches())) {
+                || !(supported.contains(name)
+                        || supported.contains(command + "|*")
+                        || ADMINISTRATIVE.matcher(command).matches())) {
             return Optional.of(new Finding(!OPERATIONAL.matcher(name).matches(), used + "Quorate does not support."));
-        }
-        if (name.equals("object")) {
-            return Optional.of(new Finding(false, used + "in Quorate has only the subcommand ENCODING."));
         }
         if (becomesSharded && ONE_PARTITION.matcher(command).matches()) {
             return Optional.of(
@@ -112,9 +129,6 @@ public final class Compatibility {
                             used
                                     + "in the sharded keyspace needs keys with one hash tag. Start the workers with REDIS_PROFILE=yes, or REDIS_DATABASE=16."));
         }
-        return command.startsWith("flush")
-                ? Optional.of(new Finding(
-                        false, used + "needs ALLOW_FLUSH=yes or the Redis profile, and makes a migration start again."))
-                : Optional.empty();
+        return Optional.empty();
     }
 }

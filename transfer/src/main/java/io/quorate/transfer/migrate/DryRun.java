@@ -9,9 +9,7 @@ import io.quorate.core.key.InternalRecord;
 import io.quorate.core.redis.Reply;
 import io.quorate.platform.failure.CommandFailedException;
 import io.quorate.platform.text.Printable;
-import io.quorate.redis.json.JsonCommands;
 import io.quorate.redis.search.IndexCatalog;
-import io.quorate.redis.search.IndexCommands;
 import io.quorate.transfer.index.IndexCopier;
 import io.quorate.transfer.index.ServerIndexes;
 import io.quorate.transfer.key.DatabaseLimit;
@@ -141,16 +139,11 @@ public final class DryRun {
 
     private void checkServer(RespClient source, Map<String, String> facts, RespClient target, boolean becomesSharded)
             throws IOException, CommandFailedException {
-        findings.addAll(Compatibility.of(facts, supported(target, Compatibility.commandsRun(facts)), becomesSharded));
+        findings.addAll(SourceCheck.ofCommands(
+                source, facts, supported(target, Compatibility.commandsRun(facts)), becomesSharded));
+        findings.addAll(Compatibility.ofReplication(facts));
         WriteBlock.obstacle(source)
                 .ifPresent(reason -> warn("The source " + reason + ", so the cutover needs --writes-stopped."));
-        list(source.attempt("MODULE", "LIST")).stream()
-                .map(module -> text(list(module).get(1)))
-                .filter(name -> !List.of("lua", "json", JsonCommands.MODULE, IndexCommands.MODULE)
-                        .contains(name))
-                .forEach(name -> warn("The source has the module " + name
-                        + ", whose commands and types Quorate does not support. Keep the"
-                        + " applications that use it on Redis."));
         if (!facts.getOrDefault("number_of_libraries", "0").equals("0")) {
             checkFunctions(source, target);
         }

@@ -123,18 +123,11 @@ final class Habits {
         named.removeAll(Set.of("default", "", "(superuser)"));
         warn(
                 !named.isEmpty(),
-                "Users are not copied. Create %s with 'quorate user set', and require authentication.",
+                "Users are not copied. Create %s with ACL SETUSER, and require authentication.",
                 list(named));
         warn(
                 users(enabled, rule -> rule.startsWith("#")).contains("default"),
                 "The source requires a password, which is not copied. Give it to the user default with 'quorate user set', and require authentication.");
-        Set<String> restricted = users(
-                enabled,
-                rule -> rule.matches("-.*|\\+(?!@all$).*|\\(.*") || rule.matches("(%\\w*~|~|&).*([?\\[]|\\*.).*"));
-        warn(
-                !restricted.isEmpty(),
-                "The rules of %s name commands, or patterns that are not prefixes. A role in Quorate grants all reads or writes of a prefix, so review what these users may do.",
-                list(restricted));
         warn(
                 !source.renamed().isEmpty(),
                 "The source has renamed or disabled %s. In Quorate, they have their usual names, and only roles and ALLOW_FLUSH restrict them.",
@@ -220,10 +213,15 @@ final class Habits {
                 "The source has run SHUTDOWN, which stops only a node of 'quorate serve'. Send SIGTERM to any other.");
         warn(
                 calls("config|set") > MAX_MANUAL_CHANGES,
-                "The source has often run CONFIG SET, which in Quorate changes only maxmemory, its policy, notify-keyspace-events, timeout and maxclients. Remove other parameters from the programs that set them.");
+                "The source has often run CONFIG SET, which in Quorate changes only maxmemory, its policy, notify-keyspace-events, timeout, maxclients and the limits of SLOWLOG. Remove other parameters from the programs that set them.");
         warn(
-                isChanged("slowlog-log-slower-than", "10000") || number("latency-monitor-threshold") > 0,
-                "The source has its own threshold for SLOWLOG or LATENCY. In Quorate, it is always 100 ms, so base alerts on the metrics.");
+                number("latency-monitor-threshold") > 0,
+                "The source has its own threshold for LATENCY. In Quorate, it is always 100 ms, so base alerts on the metrics.");
+        warn(
+                isChanged("slowlog-log-slower-than", "10000")
+                        && !text("slowlog-log-slower-than").equals(target.get("slowlog-log-slower-than")),
+                "The source has its own threshold for SLOWLOG. Set SLOWLOG_LOG_SLOWER_THAN=%s on the nodes.",
+                text("slowlog-log-slower-than"));
     }
 
     private void unread() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,7 +16,6 @@ class CompatibilityTest {
         cmdstat_object|freq;    calls=1,;    true;  OBJECT FREQ
         cmdstat_client|foo;     calls=1,;    true;  CLIENT FOO
         cmdstat_client|pause;   calls=1,;    false; CLIENT PAUSE
-        cmdstat_object;         calls=1,;    false; only the subcommand ENCODING
         cmdstat_evalsha;        calls=1,;    false; hash tag
         repl_backlog_size;      1048576;     false; repl-backlog-size 256mb
         maxmemory;              90000000;    true;  repl-backlog-size 42mb
@@ -36,7 +36,10 @@ class CompatibilityTest {
                 "cmdstat_swapdb",
                 "calls=0,"));
         source.put(field, value);
-        assertThat(Compatibility.of(source, Set.of("client", "object", "object|encoding", "evalsha"), true))
+        assertThat(Stream.concat(
+                        Compatibility.ofCommands(source, Set.of("client", "object", "object|encoding", "evalsha"), true)
+                                .stream(),
+                        Compatibility.ofReplication(source).stream()))
                 .singleElement()
                 .matches(finding ->
                         finding.isProblem() == isProblem && finding.text().contains(text));
@@ -54,7 +57,7 @@ class CompatibilityTest {
                 "1048576",
                 "mem_replication_backlog",
                 allocated);
-        assertThat(Compatibility.of(source, Set.of(), false))
+        assertThat(Compatibility.ofReplication(source))
                 .singleElement()
                 .matches(finding ->
                         finding.isProblem() == isProblem && finding.text().contains("Raise maxmemory"));

@@ -49,7 +49,7 @@ class HabitsTest {
         save;                       3600 1;       quorate backup
         appendonly;                 yes;          quorate backup
         slave1;                     ip=a,port=1,; has replicas
-        slowlog-log-slower-than;    1000;         100 ms
+        slowlog-log-slower-than;    1000;         SLOWLOG_LOG_SLOWER_THAN=1000
         cmdstat_bgsave;             calls=1,;     quorate backup
         cmdstat_evalsha;            calls=1,;     NOSCRIPT
         cmdstat_migrate;            calls=1,;     DUMP and RESTORE
@@ -84,7 +84,6 @@ class HabitsTest {
                 .contains(
                         "Create app, other, reader, suffix with",
                         "requires a password",
-                        "The rules of reader, suffix name",
                         "Unix socket",
                         "renamed or disabled KEYS")
                 .doesNotContain("5e884898", "abcdef01", "former");

@@ -10,6 +10,8 @@ import java.util.List;
 
 /** The clock skew and clock step warnings of {@code quorate status}. */
 final class ClockWarnings {
+    static final String STEP = "clock step: ";
+
     /** How long a step is shown. It needs no action, so the warning must expire. */
     private static final Duration STEP_SHOWN = Duration.ofHours(1);
 
@@ -27,8 +29,8 @@ final class ClockWarnings {
                 .filter(event -> event.kind().equals("stepped"))
                 .reduce((_, later) -> later)
                 .filter(event -> Instant.parse(event.time()).plus(STEP_SHOWN).isAfter(now))
-                .ifPresent(event ->
-                        lines.add("clock step: at %s %s: %s".formatted(event.time(), event.what(), event.why())));
+                .ifPresent(
+                        event -> lines.add(STEP + "at %s %s: %s".formatted(event.time(), event.what(), event.why())));
         return lines;
     }
 }

@@ -3,12 +3,13 @@ package io.quorate.cli.command.admin;
 import io.quorate.cli.command.AdminCommand;
 import io.quorate.cli.command.BackupText;
 import io.quorate.cli.command.Table;
-import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.LoopId;
 import io.quorate.core.cluster.RedisEndpoints;
-import io.quorate.core.message.HealthReport;
 import io.quorate.core.port.Survival;
 import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.Verdict;
+import io.quorate.http.monitor.ClusterMonitor;
+import io.quorate.platform.text.Printable;
 import io.quorate.platform.tls.Subject;
 import io.quorate.transfer.admin.AdminClient;
 import io.quorate.transfer.admin.RequestFailedException;
@@ -38,7 +39,8 @@ public final class StatusCommand extends AdminCommand {
             Map<String, AdminApi.Plan> lostRegions,
             List<UnhealthyPartitions> unhealthy,
             String security,
-            List<String> clocks) {}
+            List<String> clocks,
+            Verdict verdict) {}
 
     @Override
     protected void run(AdminClient admin) throws RequestFailedException {
@@ -54,18 +56,26 @@ public final class StatusCommand extends AdminCommand {
         AdminApi.Health health = admin.health();
         List<AdminApi.Worker> workers = admin.workers();
         AdminApi.Partitions partitions = admin.partitions();
+        Optional<AdminApi.BackupStatus> backup = optional(admin::backup);
+        var facts = new Verdict.Facts(
+                health,
+                workers,
+                partitions,
+                backup,
+                optional(() -> admin.get("/ui/api/overview", ClusterMonitor.Overview.class)));
         return new Report(
                 health,
                 workers,
                 partitions.summary(),
-                optional(admin::backup),
+                backup,
                 RegionLossReport.plans(admin, workers),
                 UnhealthyPartitions.group(partitions.partitions()),
                 admin.settings().security(),
-                ClockWarnings.of(workers, optional(admin::events).orElse(List.of()), Instant.now()));
+                ClockWarnings.of(workers, optional(admin::events).orElse(List.of()), Instant.now()),
+                Verdict.of(facts));
     }
 
-    /** The rest of the status is useful without the backup and the events. */
+    /** The rest of the status is useful without the backup, the samples and the events. */
     private static <T> Optional<T> optional(AdminClient.Call<T> call) {
         try {
             return Optional.of(call.run());
@@ -79,20 +89,25 @@ public final class StatusCommand extends AdminCommand {
         List<String> lines = new ArrayList<>();
         lines.add("cluster " + health.cluster().orElse("not created yet") + ", active controller " + health.id());
         lines.add(health.workersUp() + " of " + health.workersRegistered() + " workers up");
-        List<String> degraded = status.workers().stream()
-                .flatMap(worker -> worker.degraded().map(cause -> worker.id() + " is degraded: " + cause).stream())
-                .toList();
-        lines.addAll(degraded);
-        lines.add(partitions(status.partitions(), degraded.isEmpty() ? "all healthy" : "all replicated"));
+        boolean isDegraded =
+                status.workers().stream().anyMatch(worker -> worker.degraded().isPresent());
+        lines.add(partitions(status.partitions(), isDegraded ? "all replicated" : "all healthy"));
+        if (!status.verdict().findings().isEmpty()) {
+            lines.add(status.verdict().writes());
+            status.verdict().findings().forEach(finding -> lines.add("* " + Printable.of(finding.line())));
+        }
+        lines.addAll(UnhealthyPartitions.lines(status.unhealthy()));
         status.partitions().survival().map(Survival::text).ifPresent(lines::add);
         SettingsRollout.describe(status.partitions()).ifPresent(lines::add);
-        lines.addAll(UnhealthyPartitions.lines(status.unhealthy()));
-        status.workers()
-                .forEach(worker -> worker.busy().orElse(List.of()).forEach(load -> lines.add(busy(worker, load))));
-        lines.addAll(status.clocks());
-        lines.addAll(releases(status));
+        status.clocks().stream()
+                .filter(line -> line.startsWith(ClockWarnings.STEP))
+                .forEach(lines::add);
+        lines.add("controllers: "
+                + health.controllers().orElse(List.of()).stream()
+                        .map(AdminApi.Node::describe)
+                        .collect(Collectors.joining(", ")));
         lines.addAll(security(status));
-        lines.addAll(maintenance(status.partitions()));
+        lines.addAll(SalvageCommand.statusLines(status.partitions()));
         status.backup().map(BackupText::of).ifPresent(lines::add);
         lines.addAll(RegionLossReport.lines(status.lostRegions()));
         lines.add("");
@@ -111,50 +126,6 @@ public final class StatusCommand extends AdminCommand {
                         + summary.moving() + " moving";
         return summary.partitions() + (summary.hasSlots() ? " partitions of CRC16 slots, " : " partitions, ")
                 + summary.replicas() + " replicas, write quorum " + summary.writeQuorum() + ": " + condition;
-    }
-
-    private static String busy(AdminApi.Worker leader, HealthReport.PartitionLoad load) {
-        String databases = load.databases().stream().map(String::valueOf).collect(Collectors.joining(" and "));
-        return "partition " + load.partition() + " on " + leader.id() + " is busy: " + load.commands()
-                + " commands a second"
-                + switch (load.databases().size()) {
-                    case 0 -> "";
-                    case 1 -> " for Redis database " + databases;
-                    default -> " for Redis databases " + databases + ", which share it";
-                };
-    }
-
-    /** Returns the controllers' releases, and the nodes that block the next feature level. */
-    private static List<String> releases(Report status) {
-        int level = status.health().clusterLevel().orElse(FeatureLevel.FIRST);
-        List<AdminApi.Node> nodes =
-                new ArrayList<>(status.health().controllers().orElse(List.of()));
-        List<String> lines = new ArrayList<>(List.of("controllers: " + describe(nodes)));
-        boolean hasNodes =
-                status.workers().stream().anyMatch(worker -> worker.voter().isPresent());
-        for (AdminApi.Node controller : nodes) {
-            if (isUnreachable(controller)) {
-                lines.add(
-                        "controller " + controller.id() + " is not responding: start it or, if it is permanently lost, "
-                                + (hasNodes
-                                        ? "join a new node, which takes over its vote"
-                                        : "run 'quorate controller replace " + controller.id() + " URL'"));
-            }
-        }
-        nodes.addAll(status.workers());
-        List<AdminApi.Node> behind = nodes.stream()
-                .filter(node -> node.level().orElse(FeatureLevel.FIRST) <= level)
-                .toList();
-        if (!behind.isEmpty() && behind.size() < nodes.size()) {
-            lines.add(
-                    behind.stream().allMatch(StatusCommand::isUnreachable)
-                            ? "the cluster stays at feature level " + level
-                                    + " until these nodes respond or are removed ('quorate controller remove ID', 'quorate forget ID'): "
-                                    + describe(behind)
-                            : "a rolling upgrade is in progress: the cluster stays at feature level " + level
-                                    + " until these nodes are upgraded or removed: " + describe(behind));
-        }
-        return lines;
     }
 
     /** A node of {@code quorate serve} has its own setting for whether clients need TLS. */
@@ -181,18 +152,6 @@ public final class StatusCommand extends AdminCommand {
         return lines;
     }
 
-    private static List<String> maintenance(AdminApi.Summary summary) {
-        List<String> lines = new ArrayList<>(SalvageCommand.statusLines(summary));
-        lines.addAll(summary.warnings());
-        for (String id : summary.draining()) {
-            lines.add(id + " is being drained: 'quorate drain " + id + "' shows the progress");
-        }
-        for (String id : summary.drained()) {
-            lines.add(id + " is drained: stop it, or use it again with 'quorate drain " + id + " --cancel'");
-        }
-        return lines;
-    }
-
     private static String workers(List<AdminApi.Worker> workers) {
         Table table = new Table("WORKER", "ADDRESS", "STATUS", "LEADERS", "REPLICAS", "ZONE", "RELEASE");
         for (AdminApi.Worker worker : workers) {
@@ -207,7 +166,7 @@ public final class StatusCommand extends AdminCommand {
                     worker.leads(),
                     worker.holds(),
                     worker.zone(),
-                    release(worker));
+                    worker.release());
         }
         return table.toString();
     }
@@ -228,20 +187,5 @@ public final class StatusCommand extends AdminCommand {
             }
         }
         return shown ? List.of("", table.toString()) : List.of();
-    }
-
-    static boolean isUnreachable(AdminApi.Node node) {
-        return node.version().orElse("").isEmpty();
-    }
-
-    private static String describe(List<AdminApi.Node> nodes) {
-        return nodes.stream()
-                .map(node -> node.id() + " (" + (isUnreachable(node) ? "unreachable" : release(node)) + ")")
-                .collect(Collectors.joining(", "));
-    }
-
-    private static String release(AdminApi.Node node) {
-        return node.version().filter(version -> !version.isEmpty()).orElse("unknown") + ", feature level "
-                + node.level().orElse(FeatureLevel.FIRST);
     }
 }

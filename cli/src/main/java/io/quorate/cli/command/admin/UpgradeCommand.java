@@ -38,7 +38,7 @@ public final class UpgradeCommand extends AdminCommand {
     static List<String> blockers(StatusCommand.Report status) {
         List<String> found = new ArrayList<>();
         for (AdminApi.Node controller : status.health().controllers().orElse(List.of())) {
-            if (StatusCommand.isUnreachable(controller)) {
+            if (controller.isUnreachable()) {
                 found.add("controller " + controller.id() + " is not responding: start it");
             }
         }

@@ -1,6 +1,7 @@
 package io.quorate.cli.command.backup;
 
 import io.quorate.api.Bytes;
+import io.quorate.api.KeyedRecord;
 import io.quorate.api.Problem;
 import io.quorate.cli.command.DatabaseOption;
 import io.quorate.cli.command.Output;
@@ -33,12 +34,14 @@ import io.quorate.transfer.key.Warnings;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +55,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restores a backup, including revisions, into a running cluster that has no keys.",
-            "With --prefix or --db, writes the matching keys into any cluster as new versions. In another cluster, the"
+            "With --key, --prefix or --db, writes the matching keys into any cluster as new versions. In another cluster, the"
                     + " fencing tokens of locks can be lower than before."
         })
 public final class RestoreCommand extends RemoteCommand {
@@ -75,6 +78,12 @@ public final class RestoreCommand extends RemoteCommand {
             description = "Uses only this span, as numbered by 'quorate backup list'.")
     private @Nullable Integer span;
 
+    @Option(names = "--key", paramLabel = "KEY", description = "Restores only this key, unless it exists.")
+    private @Nullable String key;
+
+    @Option(names = "--dry-run", description = "Lists what the restore would change, and changes nothing.")
+    private boolean isDryRun;
+
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
@@ -86,24 +95,24 @@ public final class RestoreCommand extends RemoteCommand {
             names = "--db",
             paramLabel = "N|FROM:TO",
             description =
-                    "Restores only the keys of database N, or those of database FROM into database TO. Redis clients start in 0. Default: with a prefix, the sharded database.")
+                    "Restores only the keys of database N, or those of database FROM into database TO. Redis clients start in 0. Default: with a key or a prefix, the sharded database.")
     private @Nullable String database;
 
     @Option(
             names = "--overwrite",
-            description = "With --prefix or --db: also replaces existing keys. No key is deleted.")
+            description = "With --key, --prefix or --db: also replaces existing keys. No key is deleted.")
     private boolean overwrite;
 
     @Option(
             names = "--prefix-with",
             paramLabel = "TEXT",
-            description = "With --prefix or --db: prepends this text to the name of every key.")
+            description = "With --key, --prefix or --db: prepends this text to the name of every key.")
     private String keyPrefix = "";
 
     @Option(
             names = "--accept-loss",
             description =
-                    "With --prefix or --db: lets a database evict keys, and succeeds without an index that is refused.")
+                    "With --key, --prefix or --db: lets a database evict keys, and succeeds without an index that is refused.")
     private boolean acceptsLoss;
 
     @Option(names = "--users", description = "Also restores missing users and roles. Tokens are never restored.")
@@ -111,10 +120,13 @@ public final class RestoreCommand extends RemoteCommand {
 
     @Override
     protected void execute() throws CommandFailedException {
-        boolean isFull = prefix == null && database == null;
+        if (key != null && prefix != null) {
+            throw CommandFailedException.usage("Use either --key or --prefix.");
+        }
+        boolean isFull = key == null && prefix == null && database == null;
         if (isFull && (overwrite || !keyPrefix.isEmpty())) {
             throw CommandFailedException.usage(
-                    "--overwrite and --prefix-with require --prefix or --db. Use --prefix '' for all keys.");
+                    "--overwrite and --prefix-with require --key, --prefix or --db. Use --prefix '' for all keys.");
         }
         DatabaseMapping mapping =
                 DatabaseMapping.parse(Optional.empty(), database == null ? List.of() : List.of(database));
@@ -129,25 +141,13 @@ public final class RestoreCommand extends RemoteCommand {
             catalog.lost().stream()
                     .findFirst()
                     .ifPresent(lost -> out.note("Some restore points may be lost: " + lost + "."));
-            Optional<CommandFailedException> shortfall;
-            if (isFull) {
-                operations.restore(BackupSecretOptions.absolute(target), point.location());
-                out.print("restored to " + point.time(), BackupTargetCommands.json(point));
-                point.point()
-                        .redis()
-                        .filter(RedisConfig::hasRelaxed)
-                        .ifPresent(redis -> out.note(
-                                "As in the backup, these databases are relaxed: " + redis.relaxedRanges() + "."));
-                catalog.latestRedisConfig()
-                        .filter(latest -> point.point().redis().isEmpty()
-                                && !latest.limits().isEmpty())
-                        .ifPresent(latest ->
-                                noteOmitted(latest, limits(destination).keySet()));
-                shortfall = Optional.of(foundNothing("the backup had no keys", point))
-                        .filter(_ -> isEmpty(destination));
-            } else {
-                shortfall = write(new BackupState(catalog, point), mapping, destination);
+            if (isDryRun) {
+                preview(new BackupState(catalog, point), mapping, destination, isFull);
+                return;
             }
+            Optional<CommandFailedException> shortfall = isFull
+                    ? restoreAll(new BackupState(catalog, point), operations, destination)
+                    : write(new BackupState(catalog, point), mapping, destination);
             if (users) {
                 operations.restoreUsers(BackupSecretOptions.absolute(target));
                 out.note("Missing users and roles are restored. Existing ones and the security setting are unchanged.");
@@ -156,6 +156,78 @@ public final class RestoreCommand extends RemoteCommand {
                 throw shortfall.get();
             }
         }
+    }
+
+    private Optional<CommandFailedException> restoreAll(
+            BackupState backup, BackupOperations operations, Cluster destination) throws CommandFailedException {
+        Restorable point = backup.point();
+        operations.restore(BackupSecretOptions.absolute(target), point.location());
+        out.print("restored to " + point.time(), BackupTargetCommands.json(point));
+        point.point()
+                .redis()
+                .filter(RedisConfig::hasRelaxed)
+                .ifPresent(redis ->
+                        out.note("As in the backup, these databases are relaxed: " + redis.relaxedRanges() + "."));
+        backup.catalog()
+                .latestRedisConfig()
+                .filter(latest ->
+                        point.point().redis().isEmpty() && !latest.limits().isEmpty())
+                .ifPresent(latest -> noteOmitted(latest, limits(destination).keySet()));
+        return Optional.of(foundNothing("the backup had no keys", point)).filter(_ -> isEmpty(destination));
+    }
+
+    private void preview(BackupState backup, DatabaseMapping mapping, Cluster destination, boolean isFull)
+            throws CommandFailedException {
+        if (isFull && !isEmpty(destination)) {
+            throw new CommandFailedException(
+                    "A restore of the whole backup would be refused, because the cluster has keys."
+                            + " Choose keys with --key, --prefix or --db.");
+        }
+        Selection selection = select(backup, mapping, destination);
+        Selection chosen =
+                isFull ? new Selection(selection.scope(), Optional.empty(), backup.numbering()::number) : selection;
+        if (!isFull && !acceptsLoss) {
+            checkRoom(backup, chosen, destination);
+        }
+        var preview = new RestorePreview(destination.keys(), Bytes.utf8(keyPrefix), overwrite, out);
+        String summary =
+                backup.read(chosen.scope(), replay -> preview.list(chosen.source(replay, new Warnings(out::note))));
+        if (isFull) {
+            out.note(
+                    "The Redis settings, size limits and durabilities of the backup would replace those of the cluster.");
+        }
+        if (users) {
+            Set<String> missing =
+                    new TreeSet<>(backup.catalog().access().users().keySet());
+            missing.removeAll(destination.controllers().access().users().keySet());
+            missing.forEach(name -> out.print("create   user " + name, Map.of("change", "create", "user", name)));
+        }
+        out.note("As of " + backup.point().time() + ": " + summary + ". Nothing was changed.");
+    }
+
+    /** The keys of a backup that the options choose, and the database that receives each. */
+    private record Selection(KeyPrefix scope, Optional<Bytes> onlyKey, ToIntFunction<Database> numbers) {
+        BackupSource source(Replay replay, Warnings warnings) {
+            return new BackupSource(replay, onlyKey, numbers, warnings);
+        }
+    }
+
+    private Selection select(BackupState backup, DatabaseMapping mapping, Cluster destination)
+            throws CommandFailedException {
+        Optional<Integer> from = Optional.of(mapping.firstSource()).filter(_ -> database != null);
+        Bytes name = Bytes.utf8(Objects.requireNonNullElse(key, ""));
+        KeyPrefix scope = key == null
+                ? DatabaseOption.scope(from, Objects.requireNonNullElse(prefix, ""), backup.numbering())
+                : KeyPrefix.of(DatabaseOption.of(from, name, backup.numbering()), name);
+        Numbering numbering = destination.keys().numbering();
+        List<String> renumbered = DatabaseOption.renumbered("restored", scope, backup.numbering(), numbering);
+        if (from.isEmpty() && !renumbered.isEmpty() && (key != null || prefix != null)) {
+            out.note(String.join(" ", renumbered) + " With --db N, a database keeps its number.");
+        }
+        return new Selection(
+                scope,
+                Optional.ofNullable(key).map(_ -> scope.database().stored(name)),
+                each -> from.flatMap(mapping::target).orElse(numbering.number(each)));
     }
 
     /** A user who may restore need not be allowed to list keys. */
@@ -223,23 +295,17 @@ public final class RestoreCommand extends RemoteCommand {
     /** Returns the failure if everything that could be restored is, but that is nothing, or incomplete. */
     private Optional<CommandFailedException> write(BackupState backup, DatabaseMapping mapping, Cluster destination)
             throws CommandFailedException {
-        Optional<Integer> from = Optional.of(mapping.firstSource()).filter(_ -> database != null);
-        KeyPrefix scope = DatabaseOption.scope(from, Objects.requireNonNullElse(prefix, ""), backup.numbering());
-        Numbering numbering = destination.keys().numbering();
-        ToIntFunction<Database> numbers = each -> from.flatMap(mapping::target).orElse(numbering.number(each));
-        List<String> renumbered = DatabaseOption.renumbered("restored", scope, backup.numbering(), numbering);
-        if (from.isEmpty() && !renumbered.isEmpty()) {
-            out.note(String.join(" ", renumbered) + " With --db N, a database keeps its number.");
-        }
+        Selection selection = select(backup, mapping, destination);
+        KeyPrefix scope = selection.scope();
         if (!acceptsLoss) {
-            checkRoom(backup, scope, numbers, destination);
+            checkRoom(backup, selection, destination);
         }
         var options = new ImportOptions(keyPrefix, !overwrite, false, false, false, acceptsLoss, DatabaseMapping.ALL);
         Warnings warnings = new Warnings(out::note);
         Importer.Result result;
         try (ProgressMeter meter = new ProgressMeter(out, " It is safe to run the restore again.")) {
             result = backup.read(scope, replay -> {
-                ImportInput input = new ImportInput(Optional.empty(), _ -> new BackupSource(replay, numbers, warnings));
+                ImportInput input = new ImportInput(Optional.empty(), _ -> selection.source(replay, warnings));
                 return new Importer(input, options, destination, System::currentTimeMillis, warnings, meter).run();
             });
         }
@@ -252,8 +318,8 @@ public final class RestoreCommand extends RemoteCommand {
     }
 
     /** Refuses keys that do not fit even into an empty database. The import stops before other evictions. */
-    private void checkRoom(BackupState backup, KeyPrefix scope, ToIntFunction<Database> numbers, Cluster destination)
-            throws CommandFailedException {
+    private void checkRoom(BackupState backup, Selection selection, Cluster destination) throws CommandFailedException {
+        KeyPrefix scope = selection.scope();
         Map<Integer, DatabaseLimit> evicting = limits(destination).values().stream()
                 .filter(DatabaseLimit::evicts)
                 .collect(Collectors.toMap(DatabaseLimit::number, each -> each));
@@ -263,7 +329,7 @@ public final class RestoreCommand extends RemoteCommand {
                 : backup.read(
                         scope,
                         replay -> DatabaseLimit.exceededBy(
-                                new BackupSource(replay, numbers, new Warnings(_ -> {})), evicting, prefixBytes));
+                                selection.source(replay, new Warnings(_ -> {})), evicting, prefixBytes));
         if (!exceeded.isEmpty()) {
             Database source =
                     scope.spansDatabases() ? exceeded.getFirst().limit().database() : scope.database();
@@ -308,16 +374,24 @@ public final class RestoreCommand extends RemoteCommand {
         }
         Numbering numbering = backup.numbering();
         String where = scope.spansDatabases() ? "" : " in database " + numbering.number(scope.database());
-        String had = " had the prefix '" + Objects.requireNonNullElse(prefix, "") + "'";
+        String had = key == null
+                ? " had the prefix '" + Objects.requireNonNullElse(prefix, "") + "'"
+                : " had the name '" + key + "'";
         if (counts.expired() > 0) {
             return Optional.of(foundNothing("the TTLs have ended of all keys" + where + " that" + had, backup.point()));
         }
         boolean isInZero = database == null
                 && !scope.spansDatabases()
                 && numbering.sharded() != 0
-                && backup.read(
-                        KeyPrefix.of(numbering.database(0), scope.name()),
-                        replay -> replay.records().hasNext());
+                && backup.read(KeyPrefix.of(numbering.database(0), scope.name()), replay -> {
+                    Iterator<KeyedRecord> records = replay.records();
+                    // A key comes before all others that begin with it.
+                    return records.hasNext()
+                            && (key == null
+                                    || records.next()
+                                            .key()
+                                            .equals(numbering.database(0).stored(scope.name())));
+                });
         return Optional.of(
                 isInZero
                         ? new CommandFailedException(

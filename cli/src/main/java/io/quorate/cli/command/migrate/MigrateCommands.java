@@ -95,9 +95,7 @@ public final class MigrateCommands extends CommandGroup {
                 result = new DryRun(sides.route(false), meter).run();
             }
             List<String> lines = new ArrayList<>(result.databases());
-            result.findings()
-                    .forEach(each ->
-                            lines.add((each.isProblem() ? "Problem: " : "Warning: ") + Printable.of(each.text())));
+            result.findings().forEach(each -> lines.add(each.line()));
             lines.add("Checked %s, %,.1f MB: %s."
                     .formatted(count(result.keys(), "key"), result.bytes() / 1e6, count(result.problems(), "problem")));
             out.print(String.join("\n", lines), result);

@@ -1,5 +1,6 @@
 package io.quorate.cli.command.migrate;
 
+import io.quorate.cli.command.DefaultPassword;
 import io.quorate.cli.command.RedisTlsOptions;
 import io.quorate.node.cluster.CredentialsFile;
 import io.quorate.platform.failure.CommandFailedException;
@@ -70,10 +71,13 @@ final class RouteOptions {
             description = "The credentials file for Quorate. Default: CREDENTIALS.")
     private Optional<Path> credentials = Optional.empty();
 
+    @Mixin
+    private DefaultPassword password = new DefaultPassword();
+
     Route route(boolean isReverse) throws IOException, CommandFailedException {
         List<RedisAddress> sources =
                 addresses(source, Optional.ofNullable(System.getenv("REDISCLI_AUTH")), tls.needsTls());
-        List<RedisAddress> targets = addresses(target, Optional.empty(), ca.isPresent());
+        List<RedisAddress> targets = addresses(target, password.read(System.getenv()), ca.isPresent());
         if (master.isEmpty() && sentinelCredentials.isPresent()) {
             throw CommandFailedException.usage("--sentinel-credentials requires --sentinel.");
         }

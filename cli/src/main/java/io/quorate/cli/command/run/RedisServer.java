@@ -1,15 +1,19 @@
 package io.quorate.cli.command.run;
 
+import io.quorate.api.Problem;
 import io.quorate.cli.command.PrintingCommand;
 import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Role;
 import io.quorate.node.config.Setting;
+import io.quorate.node.config.Settings;
 import io.quorate.node.redisconf.Daemon;
 import io.quorate.node.redisconf.NodeSettings;
 import io.quorate.node.redisconf.OtherPorts;
 import io.quorate.node.redisconf.OwnSettings;
 import io.quorate.node.redisconf.RedisConf;
 import io.quorate.node.redisconf.ServiceProcess;
+import io.quorate.node.redisconf.TakeoverCheck;
 import io.quorate.node.wiring.Release;
 import io.quorate.platform.failure.ExitCode;
 import io.quorate.platform.failure.StartupException;
@@ -37,6 +41,8 @@ import picocli.CommandLine.Parameters;
                     + " See docs/redis-server.md."
         })
 public final class RedisServer extends PrintingCommand {
+    private static final String CHECK = "--check";
+
     @Parameters(
             paramLabel = "ARGUMENT",
             description = "A redis.conf, or - for standard input, and then directives such as --port 6380.")
@@ -59,6 +65,10 @@ public final class RedisServer extends PrintingCommand {
     /** Lists Quorate's own settings in the help. */
     public static void addOptions(CommandSpec spec) {
         spec.remove(spec.findOption("--output"));
+        spec.addOption(OptionSpec.builder(CHECK)
+                .description(
+                        "Reports what a start would refuse or ignore, and how long it would take. It changes nothing, so Redis may run.")
+                .build());
         OwnSettings.byName()
                 .forEach((name, setting) -> spec.addOption(OptionSpec.builder("--" + name)
                         .paramLabel("VALUE")
@@ -83,6 +93,9 @@ public final class RedisServer extends PrintingCommand {
             out.line("Redis server v=" + KeylessCommands.REDIS_VERSION + " quorate=" + Release.SOFTWARE.version());
             return ExitCode.OK;
         }
+        if (arguments.contains(CHECK)) {
+            return check();
+        }
         RedisConf config = RedisConf.read(
                 arguments, System.getenv(), System.in, Path.of("").toAbsolutePath());
         NodeSettings settings = new NodeSettings(config, Foreground.inImage());
@@ -106,6 +119,19 @@ public final class RedisServer extends PrintingCommand {
         } catch (StartupException e) {
             throw new StartupException(OwnSettings.withFlags(e.getMessage() + OtherPorts.remedy(e, node)), e);
         }
+    }
+
+    private int check() throws InvalidSettingsException {
+        // The configuration's own log is Redis's file.
+        SettingFlags.configureLogging(Settings.of(Role.NODE, Map.of()));
+        TakeoverCheck.Report report = TakeoverCheck.run(
+                arguments.stream().filter(each -> !each.equals(CHECK)).toList(),
+                System.getenv(),
+                System.in,
+                Path.of("").toAbsolutePath(),
+                Foreground.inImage());
+        report.lines().forEach(out::line);
+        return report.problems() == 0 ? ExitCode.OK : Problem.CONDITION_FAILED.exitCode();
     }
 
     /** Runs the command outside of the command line's tree. */

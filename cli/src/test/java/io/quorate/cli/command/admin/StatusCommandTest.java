@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.port.ControllerService.PartitionView;
 import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.Verdict;
+import io.quorate.http.monitor.ClusterMonitor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StatusCommandTest {
@@ -18,15 +22,22 @@ class StatusCommandTest {
     }
 
     private static String text(String health, String workers, String summary, String partitions, String security) {
-        return StatusCommand.text(new StatusCommand.Report(
+        var facts = new Verdict.Facts(
                 parse(health, AdminApi.Health.class),
                 list(workers, AdminApi.Worker.class),
-                parse(summary, AdminApi.Summary.class),
+                new AdminApi.Partitions(parse(summary, AdminApi.Summary.class), list(partitions, PartitionView.class)),
+                Optional.empty(),
+                Optional.empty());
+        return StatusCommand.text(new StatusCommand.Report(
+                facts.health(),
+                facts.workers(),
+                facts.partitions().summary(),
                 Optional.empty(),
                 Map.of(),
-                UnhealthyPartitions.group(list(partitions, PartitionView.class)),
+                UnhealthyPartitions.group(facts.partitions().partitions()),
                 security,
-                List.of()));
+                List.of(),
+                Verdict.of(facts)));
     }
 
     @Test
@@ -77,7 +88,7 @@ class StatusCommandTest {
             """, "[]", "{}");
 
         assertThat(text)
-                .contains("controller c3 is not responding", "'quorate controller remove ID'")
+                .contains("Controller c3 is not responding", "'quorate controller remove ID'")
                 .doesNotContain("upgrade");
     }
 
@@ -104,18 +115,77 @@ class StatusCommandTest {
         assertThat(text("{}", "[]", "{}", "[]", "off")).doesNotContain("security");
     }
 
-    @Test
-    void clockWarningsFollowThePartitions() {
-        StatusCommand.Report seen = new StatusCommand.Report(
-                parse("{}", AdminApi.Health.class),
-                List.of(),
-                parse("{}", AdminApi.Summary.class),
-                Optional.empty(),
-                Map.of(),
-                List.of(),
-                "off",
-                List.of("w1 is ahead"));
+    private static String withPartition(String workers, String state, boolean... healthy) {
+        String replicas = IntStream.range(0, healthy.length)
+                .mapToObj(at -> "{\"worker\":\"%c\",\"healthy\":%b}".formatted('a' + at, healthy[at]))
+                .collect(Collectors.joining(","));
+        return text(
+                "{\"id\":\"a.1\",\"address\":\"http://a:8000\",\"clusterLevel\":8,\"controllers\":[{\"id\":\"a.1\",\"version\":\"0.7.0\"}]}",
+                workers,
+                "{\"partitions\":1,\"replicas\":3,\"writeQuorum\":2}",
+                "[{\"leader\":\"a\",\"established\":true,\"state\":\"%s\",\"detail\":\"why\",\"replicas\":[%s]}]"
+                        .formatted(state, replicas),
+                "off");
+    }
 
-        assertThat(StatusCommand.text(seen).lines()).element(3).isEqualTo("w1 is ahead");
+    @Test
+    void aDeadNodeIsOneFindingWhoseRemedyDependsOnWhatItHolds() {
+        String dead = "[{\"id\":\"c\",\"status\":\"down\",\"voter\":false,\"holds\":%d}]";
+
+        assertThat(withPartition(dead.formatted(1), "under-replicated", true, true, false))
+                .containsOnlyOnce("* ")
+                .contains("All keys can be written.", "Not responding: c.", "--join http://a:8000")
+                .doesNotContain("forget");
+        assertThat(withPartition(dead.formatted(0), "healthy", true, true, true))
+                .containsOnlyOnce("* ")
+                .contains("'quorate forget c'");
+        assertThat(withPartition(dead.formatted(1), "under-replicated", true, false, false))
+                .contains("No key can be written.", "docs/recovery.md");
+    }
+
+    @Test
+    void aWorkerThatANewControllerHasNotHeardYetIsNotReportedAsFailed() {
+        assertThat(withPartition(
+                        "[{\"id\":\"c\",\"status\":\"suspected\",\"lastHeartbeatMillisAgo\":300}]",
+                        "healthy",
+                        true,
+                        true,
+                        true))
+                .contains("Waiting for a heartbeat: c.")
+                .doesNotContain("Not responding");
+    }
+
+    @Test
+    void aStuckPartitionIsReportedWithItsCause() {
+        assertThat(withPartition("[]", "stuck", false, true, true))
+                .contains("No key can be written.", "* 1 partition is not writable. Cause: why.");
+    }
+
+    @Test
+    void theSamplesOfTheWorkersAreJudged() {
+        var overview = parse("""
+            {"maintenance":{"awaitsSalvage":false},"nowMillis":9,"intervalMillis":5000,"workers":{"w1":{"sample":{"traffic":{"errors":0,"counts":[]},"freeBytes":5,"totalBytes":100,"certificateEndMillis":1,
+             "backlogPercent":60,"redis":{"refusals":[{"command":"TS.ADD"}]},"transactions":{"oldestMillis":6000}}}}}
+            """, ClusterMonitor.Overview.class);
+        var partitions = new AdminApi.Partitions(
+                parse("{\"partitions\":1,\"draining\":[\"w4\"]}", AdminApi.Summary.class), List.of());
+        var facts = new Verdict.Facts(
+                parse("{}", AdminApi.Health.class), List.of(), partitions, Optional.empty(), Optional.of(overview));
+
+        assertThat(Verdict.of(facts).findings())
+                .extracting(Verdict.Finding::kind)
+                .containsExactly("disk", "store", "locks", "certificate", "refusals", "drain");
+    }
+
+    @Test
+    void aFullDiskComesBeforeASkewedClock() {
+        assertThat(withPartition(
+                        "[{\"id\":\"a\",\"status\":\"up\",\"clockSkewMillis\":2500},{\"id\":\"b\",\"status\":\"up\",\"diskLow\":true}]",
+                        "healthy",
+                        true,
+                        true,
+                        true))
+                .containsSubsequence(
+                        "writes that add data fail", "* Disk full: b.", "* Clock skew: the clock of worker a");
     }
 }

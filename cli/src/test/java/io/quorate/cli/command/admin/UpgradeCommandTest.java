@@ -5,6 +5,7 @@ import static io.quorate.cli.command.AdminSamples.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,8 @@ class UpgradeCommandTest {
                 Map.of(),
                 List.of(),
                 "off",
-                List.of()));
+                List.of(),
+                new Verdict("", List.of())));
     }
 
     @Test

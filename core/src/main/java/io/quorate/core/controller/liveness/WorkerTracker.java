@@ -284,4 +284,9 @@ public final class WorkerTracker {
         mapSentVersion = version;
         mapSentNanos = now.monotonicNanos();
     }
+
+    /** A large skew counts only once it has lasted, because a delayed heartbeat looks like a slow clock. */
+    public long lastingSkewMillis() {
+        return skewed() && !skewReported ? 0 : skewMillis;
+    }
 }

@@ -9,6 +9,10 @@ import java.util.function.Consumer;
 /** Logs pauses of the controller's event loop: the first at once, then aggregated once a minute. */
 public final class PauseLogger {
     private static final long INTERVAL_MILLIS = 60_000;
+
+    /** A shorter pause is usual while a node starts on a busy machine. */
+    private static final long WARNING_MILLIS = 1_000;
+
     private static final String EXPLANATION =
             ": its machine is overloaded or was suspended; the pause does not count against the workers";
 
@@ -20,9 +24,9 @@ public final class PauseLogger {
         pauses++;
         longestNanos = Math.max(longestNanos, gapNanos);
         if (loggedNanos.isEmpty() || now.hasElapsed(loggedNanos.get(), INTERVAL_MILLIS)) {
-            String summary = pauses == 1 ? "" : ", the longest of " + pauses + " pauses since the last warning";
+            String summary = pauses == 1 ? "" : ", the longest of " + pauses + " pauses since the last report";
             effects.accept(new Log(
-                    Severity.WARNING,
+                    longestNanos < WARNING_MILLIS * Now.NANOS_PER_MILLI ? Severity.INFO : Severity.WARNING,
                     "this controller was paused for " + longestNanos / Now.NANOS_PER_MILLI + " ms" + summary
                             + EXPLANATION));
             loggedNanos = Optional.of(now.monotonicNanos());

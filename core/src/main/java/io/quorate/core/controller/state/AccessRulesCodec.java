@@ -33,8 +33,8 @@ public final class AccessRulesCodec {
 
     /** The hash of an old password may follow that of the current one, after a space. */
     private static final Codec<User> USER = record(f -> {
-        String[] hashes =
-                f.field(NAME, user -> String.join(" ", user.passwords())).split(" ", 2);
+        String[] hashes = f.field(NAME, user -> (user.password() + " " + user.oldPassword()).strip())
+                .split(" ", 2);
         return new User(
                 hashes[0],
                 hashes.length > 1 ? hashes[1] : "",

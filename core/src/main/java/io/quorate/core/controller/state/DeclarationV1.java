@@ -7,6 +7,7 @@ import io.quorate.core.access.Declarations;
 import io.quorate.core.wire.ByteReader;
 import io.quorate.core.wire.ByteWriter;
 import io.quorate.core.wire.MalformedException;
+import java.util.Base64;
 
 /** A {@linkplain Declarations declaration} as a node stores and sends it: a version byte, the rules, and a CRC32C of both. */
 public final class DeclarationV1 {
@@ -31,5 +32,11 @@ public final class DeclarationV1 {
             throw in.malformed("corrupt declaration");
         }
         return declaration;
+    }
+
+    /** Returns the body of a request to a controller. */
+    public static String json(AccessRules declaration) {
+        return "{\"declaration\":\""
+                + Base64.getEncoder().encodeToString(encode(declaration).toArray()) + "\"}";
     }
 }

@@ -42,8 +42,7 @@ public sealed interface MetadataRecord {
                     RedisAdvertised _,
                     GrowthChanged _ -> FeatureLevel.OLDEST_PEER;
             case LevelRaised(int level) -> level;
-            case AccessChanged(AccessRules rules) ->
-                rules.hasRedisRulesOfLevel8() ? FeatureLevel.V0_7 : FeatureLevel.OLDEST_PEER;
+            case AccessChanged(AccessRules rules) -> rules.needsLevel8() ? FeatureLevel.V0_7 : FeatureLevel.OLDEST_PEER;
             case RedisConfigured(RedisConfig config) -> config.level();
         };
     }

@@ -1,6 +1,7 @@
 package io.quorate.core.replica.lead;
 
 import io.quorate.api.Problem;
+import io.quorate.api.ReadRequest;
 import io.quorate.api.WatchRequest;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.activity.TransactionCounts;
@@ -134,6 +135,7 @@ public final class Leader {
     }
 
     public void start() {
+        context.redis().startedLeading(context.nanos());
         replica.transactions().load();
         pipeline.openEntry().add(new Change.Barrier());
         if (readOnly.mayBeStored()) {
@@ -174,6 +176,9 @@ public final class Leader {
             transactions.participant.applyCommits();
         }
         load.add(replica.partition, request);
+        if (request instanceof ClientRequest.Read(ReadRequest read)) {
+            context.redis().used(read.key(), context.nanos());
+        }
         long relaxedIndex = relaxedIndexBefore(request);
         if (relaxedIndex > 0 && context.rules.enforces(Rule.READ_SEES_RELAXED_WRITES)) {
             awaitCommit(relaxedIndex, origin, request, deadlineNanos, () -> serve(origin, request, deadlineNanos));

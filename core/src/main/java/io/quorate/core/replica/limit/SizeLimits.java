@@ -6,7 +6,6 @@ import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.log.Change;
 import io.quorate.core.log.Entry;
 import io.quorate.core.log.KeyRanges;
-import io.quorate.core.redis.Arguments;
 import io.quorate.core.redis.AtomicCommand;
 import io.quorate.core.redis.UsedKey;
 import io.quorate.core.replica.context.LeaderComponent;
@@ -21,10 +20,6 @@ import java.util.function.LongSupplier;
 
 /** The databases of a leader's partition that have a size limit. */
 public final class SizeLimits implements LeaderComponent {
-    /** As in Redis, the commands with which tools inspect all keys do not count as a use. */
-    private static final List<String> INSPECTIONS =
-            List.of("TYPE", "OBJECT", "MEMORY", "TTL", "PTTL", "EXPIRETIME", "PEXPIRETIME");
-
     private final Replica replica;
     private final WorkerContext context;
     private final Locks locks;
@@ -84,7 +79,7 @@ public final class SizeLimits implements LeaderComponent {
         for (UsedKey key : keys) {
             if (key.isFound()) {
                 of(key.storedKey())
-                        .filter(_ -> !(command instanceof Arguments only && INSPECTIONS.contains(only.keyword(0))))
+                        .filter(_ -> !Inspections.include(command))
                         .ifPresent(database -> database.used(key.storedKey()));
             }
             if (key.isStored() && target.isEmpty()) {

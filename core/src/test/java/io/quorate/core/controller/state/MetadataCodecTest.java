@@ -362,7 +362,8 @@ class MetadataCodecTest {
                         .sorted(Comparator.comparing(SizeLimit.Policy::label))
                         .map(policy -> new SizeLimit(new Database(1), 200, policy))
                         .toList(),
-                Durabilities.NONE);
+                Durabilities.NONE,
+                new TreeMap<>());
         MetadataCommand command = new MetadataCommand(
                 8, List.of(new MetadataRecord.LevelRaised(6), new MetadataRecord.RedisConfigured(config)));
         ClusterState state = new ClusterState();
@@ -402,6 +403,25 @@ class MetadataCodecTest {
         assertThat(command.records().getFirst().level()).isEqualTo(8);
         assertThat(HexFormat.of().formatHex(MetadataCodec.encode(command).toArray()))
                 .isEqualTo("090100080119031001010001010201003f7f3cff");
+        assertThat(MetadataCodec.decodeCommand(MetadataCodec.encode(command))).isEqualTo(command);
+    }
+
+    @Test
+    void parametersAndTheUsersOfAclCommandsAreStoredFromFeatureLevel8() {
+        AccessRules rules = AccessRules.NONE
+                .withRole("app", List.of(new Grant(Grant.Kind.ACL, "~a* +get")))
+                .withUser("app", AccessRules.User.of(false, List.of("one", "two", "three"), List.of("app")));
+        MetadataCommand command = new MetadataCommand(
+                8,
+                List.of(
+                        new MetadataRecord.RedisConfigured(
+                                RedisConfig.NONE.withParameters(new TreeMap<>(Map.of("timeout", "9")))),
+                        new MetadataRecord.AccessChanged(rules)));
+
+        assertThat(command.records()).extracting(MetadataRecord::level).containsOnly(8);
+        assertThat(HexFormat.of().formatHex(MetadataCodec.encode(command).toArray()))
+                .isEqualTo(
+                        "0901000802190400000000010774696d656f757401390a0000020561646d696e030677726974653a076d6f6e69746f720561646d696e03617070010c61636c3a7e612a202b6765740103617070116f6666206f6e652074776f207468726565010361707000901e83b3");
         assertThat(MetadataCodec.decodeCommand(MetadataCodec.encode(command))).isEqualTo(command);
     }
 

@@ -76,8 +76,8 @@ final class BackupCoordinator implements BackupService {
         BackupState committed = isActive ? state.backup() : BackupState.NONE;
         backup = committed
                 .plan()
-                .flatMap(plan ->
-                        backup.filter(running -> running.plan.equals(plan)).or(() -> startRunning(plan)));
+                .flatMap(plan -> backup.filter(running -> running.plan.equals(plan) && !running.isEmptied)
+                        .or(() -> startRunning(plan)));
         restore = committed
                 .restore()
                 .filter(last -> !last.isFinished())

@@ -12,6 +12,7 @@ import io.quorate.core.port.ControllerService.WorkerView;
 import io.quorate.core.port.Survival;
 import io.quorate.core.port.Survival.Failures;
 import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ public final class ControllerMeters {
     private final MultiGauge databaseBytes;
     private final MultiGauge databaseLimits;
     private final MultiGauge relaxed;
+    private final MultiGauge findings;
     private Optional<ControllerMetrics> latest = Optional.empty();
 
     public ControllerMeters(MeterRegistry registry) {
@@ -47,6 +49,9 @@ public final class ControllerMeters {
         this.relaxed = MultiGauge.builder("quorate.database.relaxed")
                 .description("1 for each relaxed database; the others are durable.")
                 .register(registry);
+        this.findings = MultiGauge.builder("quorate.finding")
+                .description("1 for each problem that 'quorate status' reports, with its remedy.")
+                .register(registry);
         gauge("quorate.controller.active", "1 if this controller is the active one.", _ -> 1);
     }
 
@@ -62,6 +67,12 @@ public final class ControllerMeters {
         updateDatabases(metrics.map(ControllerMetrics::databases).orElse(List.of()));
         relaxed.register(metrics.map(ControllerMetrics::relaxed).orElse(List.of()).stream()
                 .map(number -> MultiGauge.Row.of(Tags.of("database", number.toString()), 1))
+                .toList());
+        findings.register(metrics.map(ControllerMetrics::findings).orElse(List.of()).stream()
+                .filter(finding -> finding.severity() != Verdict.Severity.BUSY)
+                .map(finding -> Tags.of("kind", finding.kind(), "action", finding.action()))
+                .distinct()
+                .map(tags -> MultiGauge.Row.of(tags, 1))
                 .toList());
         if (metrics.isEmpty()) {
             clusterMeters.forEach(registry::remove);

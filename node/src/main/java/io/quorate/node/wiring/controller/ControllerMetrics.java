@@ -6,6 +6,8 @@ import io.quorate.core.port.ControllerService.ClusterView;
 import io.quorate.core.port.ControllerService.ControllerStatus;
 import io.quorate.core.port.Survival;
 import io.quorate.http.controller.AdminApi;
+import io.quorate.http.controller.ControllerHttp;
+import io.quorate.http.controller.Verdict;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,11 +20,11 @@ public record ControllerMetrics(
         List<ControllerService.WorkerView> workers,
         List<AdminApi.Database> databases,
         List<Integer> relaxed,
-        Survival survival) {
+        Survival survival,
+        List<Verdict.Finding> findings) {
 
     /** Returns empty on a standby. Must be called on the controller's event loop. */
-    static Optional<ControllerMetrics> of(
-            ControllerService controller, BackupService backups, List<AdminApi.Database> databases) {
+    static Optional<ControllerMetrics> of(ControllerService controller, BackupService backups, ControllerHttp server) {
         ControllerStatus status = controller.status();
         if (!status.active()) {
             return Optional.empty();
@@ -35,8 +37,9 @@ public record ControllerMetrics(
                 controller.maintenance(),
                 backups.status(),
                 controller.workers(),
-                databases,
+                server.scrapedDatabases(),
                 controller.redisConfig().relaxedNumbers(),
-                controller.survival(view).orElseThrow()));
+                controller.survival(view).orElseThrow(),
+                server.verdict().findings()));
     }
 }

@@ -213,8 +213,7 @@ public final class ControllerNode implements Supervisor.Instance {
                 secure::mayReport,
                 options.node().http(options.network(), Limits.MAX_VALUE_BYTES, secure, authenticator),
                 () -> {
-                    meters.update(ControllerMetrics.of(
-                            service, coordinator, Objects.requireNonNull(http).scrapedDatabases()));
+                    meters.update(ControllerMetrics.of(service, coordinator, Objects.requireNonNull(http)));
                     return telemetry.scrape();
                 },
                 telemetry::recordRequest);

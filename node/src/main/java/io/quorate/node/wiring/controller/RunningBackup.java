@@ -28,6 +28,12 @@ final class RunningBackup {
     /** The maximum time that a request waits for a flush. */
     private static final long FLUSH_MILLIS = 1_000;
 
+    /** How often a write first checks that the target still has the backup. */
+    private static final long CHECK_MILLIS = 10_000;
+
+    private static final String EMPTIED =
+            " has no backup any more: mount it again, or run 'quorate backup start' to begin a new one";
+
     final BackupPlan plan;
     final BackupScheduler scheduler;
     final TimelineCache timeline;
@@ -44,6 +50,11 @@ final class RunningBackup {
 
     private boolean busy;
     private long busySinceNanos;
+    private long checkedNanos;
+
+    /** Whether the target has lost the backup, so that nothing that is known about it still holds. */
+    boolean isEmptied;
+
     private Optional<String> problem = Optional.empty();
 
     RunningBackup(BackupPlan plan, long token, ControllerLoop loop, BackupSecrets secrets) {
@@ -59,7 +70,7 @@ final class RunningBackup {
 
     /** Appends the workers' latest reports to the catalog, unless a write is in flight. */
     void write() {
-        if (busy) {
+        if (busy || isEmptied) {
             if (writer != null && problem.isEmpty() && loop.now().hasElapsed(busySinceNanos, SLOW_MILLIS)) {
                 reportProblem(Optional.of(plan.target() + " has not responded for " + SLOW_MILLIS / 1_000 + " s"));
             }
@@ -73,22 +84,42 @@ final class RunningBackup {
         CatalogWriter open = writer;
         if (open == null) {
             List<Long> tokens = state.backup().tokens();
-            runOnTarget(
-                    loop,
-                    () -> new CatalogWriter(Archive.at(plan.target(), secrets).checkLastWriter(tokens), label),
-                    this::opened,
-                    this::writeFinished);
+            runOnTarget(loop, () -> open(tokens, label), this::opened, this::writeFinished);
             return;
         }
         CatalogPage page = scheduler.unwritten();
+        boolean checks = !page.equals(CatalogPage.EMPTY) && loop.now().hasElapsed(checkedNanos, CHECK_MILLIS);
+        checkedNanos = checks ? busySinceNanos : checkedNanos;
         runOnTarget(
                 loop,
                 () -> {
+                    if ((checks || open.relabels(label)) && open.isEmptied()) {
+                        return false;
+                    }
                     open.add(page, label);
-                    return page;
+                    return true;
                 },
-                this::written,
+                isWritten -> {
+                    if (isWritten) {
+                        written(page);
+                    } else {
+                        emptied();
+                    }
+                },
                 this::writeFinished);
+    }
+
+    private CatalogWriter open(List<Long> tokens, Archive.Label label) {
+        Archive archive = Archive.at(plan.target(), secrets);
+        if (archive.isEmpty()) {
+            throw new BackupException(plan.target() + EMPTIED);
+        }
+        return new CatalogWriter(archive.checkLastWriter(tokens), label);
+    }
+
+    private void emptied() {
+        isEmptied = true;
+        writeFinished(Optional.of(plan.target() + EMPTIED));
     }
 
     /** Writes deferred restore points, and calls back on the event loop. */
@@ -119,6 +150,7 @@ final class RunningBackup {
 
     private void opened(CatalogWriter opened) {
         writer = opened;
+        checkedNanos = loop.now().monotonicNanos();
         scheduler.opened(opened.coverage, opened.restorable());
         writeFinished(Optional.empty());
     }

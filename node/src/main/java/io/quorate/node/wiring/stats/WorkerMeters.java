@@ -1,6 +1,7 @@
 package io.quorate.node.wiring.stats;
 
 import io.quorate.core.activity.MigrationState;
+import io.quorate.core.activity.Refusal;
 import io.quorate.core.activity.TransactionCounts;
 import io.quorate.core.worker.ReplicaTotals;
 import io.quorate.node.telemetry.Telemetry;
@@ -9,6 +10,7 @@ import io.quorate.platform.heap.ClientMemory;
 import io.quorate.resp.WorkerRedis;
 import io.quorate.resp.pubsub.PubSubMetrics;
 import io.quorate.resp.stats.KeyspaceStats;
+import io.quorate.resp.stats.RefusalLog;
 import io.quorate.search.LuceneSearch;
 import io.quorate.storage.log.LogStats;
 import java.util.Locale;
@@ -42,6 +44,7 @@ public record WorkerMeters<T>(Telemetry telemetry, Supplier<Optional<T>> source)
         bindLeaders(all.part(WorkerStats::leaders));
         bindMigrations(all.part(WorkerStats::migrations));
         bindPubSub(all.part(WorkerStats::pubSub));
+        bindRefusals(all.part(WorkerStats::refusals));
     }
 
     private static void bindWorker(WorkerMeters<WorkerStats> meters) {
@@ -62,6 +65,19 @@ public record WorkerMeters<T>(Telemetry telemetry, Supplier<Optional<T>> source)
                 "quorate.redis.long.requests",
                 "Requests that this worker ran off its event loop, as their leader.",
                 WorkerStats::longRequests);
+    }
+
+    private static void bindRefusals(WorkerMeters<RefusalLog> meters) {
+        for (Refusal.Reason reason : Refusal.Reason.values()) {
+            meters.counter(
+                    reason.isDenial() ? "quorate.redis.denials" : "quorate.redis.refusals",
+                    reason.isDenial()
+                            ? "Failed authentications, and commands, keys and channels that a user was denied."
+                            : "Commands that this worker refused, although Redis would have run them.",
+                    log -> log.total(reason),
+                    "reason",
+                    reason.label());
+        }
     }
 
     private static void bindSample(WorkerMeters<WorkerStats.Sample> meters) {

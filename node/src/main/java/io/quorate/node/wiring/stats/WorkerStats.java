@@ -10,6 +10,7 @@ import io.quorate.platform.heap.ClientMemory;
 import io.quorate.resp.WorkerRedis;
 import io.quorate.resp.pubsub.PubSubMetrics;
 import io.quorate.resp.stats.KeyspaceStats;
+import io.quorate.resp.stats.RefusalLog;
 import io.quorate.search.LuceneSearch;
 import io.quorate.storage.log.LogStats;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public record WorkerStats(
         KeyspaceStats leaders,
         MigrationState migrations,
         PubSubMetrics pubSub,
+        RefusalLog refusals,
         StoreStats store) {
     /**
      * What is measured on the event loop, about once a second.

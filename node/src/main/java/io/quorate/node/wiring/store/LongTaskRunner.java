@@ -258,6 +258,11 @@ public final class LongTaskRunner {
         }
 
         @Override
+        public KeyUse useOf(Bytes storedKey) {
+            return onLoop.useOf(storedKey);
+        }
+
+        @Override
         public int randomSeed() {
             return onLoop.randomSeed();
         }

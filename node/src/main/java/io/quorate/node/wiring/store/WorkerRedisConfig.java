@@ -6,19 +6,24 @@ import io.quorate.core.cluster.SizeLimit;
 import io.quorate.core.key.Database;
 import io.quorate.node.config.RedisBehavior;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The cluster's Redis settings with the overrides of one worker. Its event loop updates them, and any thread may read them. */
 public final class WorkerRedisConfig {
 
     private final RedisBehavior own;
+    private final Consumer<Map<String, String>> onParameters;
     private volatile RedisConfig effective;
     private volatile List<SizeLimit> sizeLimits = List.of();
     private volatile boolean isKnown;
     private volatile boolean wantsProfile;
     private volatile Optional<Integer> wantedDatabase;
 
-    public WorkerRedisConfig(RedisBehavior own) {
+    /** @param onParameters receives those of the cluster's first node */
+    public WorkerRedisConfig(RedisBehavior own, Consumer<Map<String, String>> onParameters) {
+        this.onParameters = onParameters;
         this.own = own;
         this.wantsProfile = own.wantsProfile();
         this.wantedDatabase = own.database();
@@ -40,6 +45,7 @@ public final class WorkerRedisConfig {
         wantedDatabase = wantedBefore.filter(wanted -> wanted != stored.database());
         RedisConfig next = override(stored);
         if (!next.equals(before)) {
+            onParameters.accept(next.parameters());
             effective = next;
             sizeLimits = List.copyOf(Database.UNSHARDED.stream()
                     .map(next::limitOf)

@@ -2,8 +2,10 @@ package io.quorate.node.wiring.store;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.Limits;
+import io.quorate.core.access.AccessRules;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Permissions;
+import io.quorate.core.activity.Refusal;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
@@ -18,14 +20,18 @@ import io.quorate.core.redis.CommandException;
 import io.quorate.core.redis.RedisBatch;
 import io.quorate.core.redis.RedisEnvironment;
 import io.quorate.core.redis.ScriptEngine;
+import io.quorate.node.wiring.Clock;
 import io.quorate.node.wiring.Release;
 import io.quorate.platform.heap.HeapLimits;
 import io.quorate.resp.ServerCalls;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.execution.SnapshotLink;
 import io.quorate.resp.peers.SharedCursors.Position;
+import io.quorate.resp.stats.KeyUses;
+import io.quorate.resp.stats.RefusalLog;
 import io.quorate.storage.store.json.JsonStore;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
@@ -43,6 +49,8 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     private final ServerCalls serverCalls;
     private final SnapshotLink snapshots;
     private final long maxMessageBytes;
+    private final KeyUses uses = new KeyUses();
+    private final long originNanos = Clock.SYSTEM.now().monotonicNanos();
 
     public WorkerRedisEnvironment(
             KeyValueStore store,
@@ -146,6 +154,31 @@ public final class WorkerRedisEnvironment implements RedisEnvironment {
     @Override
     public void denied(String user, String command) {
         access.deny(caller(user), command);
+        Refusal.Reason reason = command.contains(" ") ? Refusal.Reason.KEY : Refusal.Reason.COMMAND;
+        String detail = RefusalLog.shortened(reason == Refusal.Reason.KEY ? command : command.toLowerCase(Locale.ROOT));
+        String name = user.isEmpty() ? AccessRules.DEFAULT_USER : user;
+        // A leader does not know the client.
+        shared.refusals().add(new RefusalLog.Subject(reason, "EVAL", detail, Optional.empty(), "lua", name, ""), "");
+    }
+
+    @Override
+    public void used(Bytes storedKey, long nowNanos) {
+        uses.add(storedKey, second(nowNanos));
+    }
+
+    @Override
+    public void startedLeading(long nowNanos) {
+        uses.restart(second(nowNanos));
+    }
+
+    /** Thread-safe. */
+    @Override
+    public KeyUse useOf(Bytes storedKey) {
+        return uses.of(storedKey, second(Clock.SYSTEM.now().monotonicNanos()));
+    }
+
+    private int second(long nowNanos) {
+        return (int) Math.max(0, (nowNanos - originNanos) / 1_000_000_000);
     }
 
     @Override

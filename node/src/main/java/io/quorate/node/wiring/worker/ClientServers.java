@@ -26,6 +26,7 @@ import io.quorate.resp.execution.RedisSettings;
 import io.quorate.resp.execution.ServerOptions;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.execution.SnapshotLink;
+import io.quorate.resp.execution.UserChanges;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -47,6 +48,7 @@ final class ClientServers {
     private final Optional<WorkerRedis> redis;
     private final LocalWorkerService service;
     private final RedisParameters parameters;
+    private final UserChanges users;
     private final SharedState shared;
     private final ClientMemory memory;
     private volatile int redisPort;
@@ -63,6 +65,11 @@ final class ClientServers {
             RedisParameters parameters) {
         this.service = service;
         this.parameters = parameters;
+        this.users = new AclEdits(
+                new AclRollout(context, access, parameters, shared.peers()),
+                options.node().userEditor(),
+                options.node(),
+                service::numbering);
         this.memory = new ClientMemory(
                 clientMemoryBytes(options),
                 options.config().clientMemoryBytes().isPresent() ? ClientMemory.Reserve.NONE : RESERVE,
@@ -159,7 +166,6 @@ final class ClientServers {
     private ServerOptions serverOptions(WorkerOptions options, SecureLinks secure) {
         NodeContext node = options.node();
         RedisPorts ports = options.config().redisPorts();
-        RedisBehavior behavior = options.config().redis();
         return new ServerOptions(
                 new Listeners(
                         ports.bind(),
@@ -177,12 +183,7 @@ final class ClientServers {
                                         .toString(),
                         "logfile", options.common().logFile().orElse(""),
                         "protected-mode", node.config().security().isProtected() ? "yes" : "no"),
-                Map.of(
-                        ServerOptions.TIMEOUT,
-                        behavior.idleTimeoutSeconds(),
-                        ServerOptions.MAX_CLIENTS,
-                        behavior.maxClients()),
-                options.process().redisParameters(),
+                users,
                 parameters,
                 node.hasBothRoles()
                         ? Optional.of(() -> node.link().shutdownRequested.complete(true))
@@ -222,6 +223,7 @@ final class ClientServers {
                 shared.keyspace(),
                 shared.migrations().state(),
                 shared.subscriptions().metrics,
+                shared.refusals(),
                 store.stats());
     }
 }

@@ -11,6 +11,8 @@ import io.quorate.api.WatchOutcome;
 import io.quorate.api.WriteRequest;
 import io.quorate.core.access.Caller;
 import io.quorate.core.access.Denial;
+import io.quorate.core.access.Permissions;
+import io.quorate.core.activity.Refusal;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.ClusterMap;
 import io.quorate.core.cluster.FeatureLevel;
@@ -258,6 +260,11 @@ record LocalWorkerService(
     @Override
     public WorkerSample sample() {
         return observer.sample();
+    }
+
+    @Override
+    public List<Refusal> refusals(Permissions reader) {
+        return observer.refusals(reader);
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.quorate.node.wiring.worker;
 
 import io.quorate.api.Bytes;
+import io.quorate.core.access.AccessRules;
 import io.quorate.core.cluster.Durability;
+import io.quorate.core.cluster.FeatureLevel;
 import io.quorate.core.cluster.RedisConfig;
 import io.quorate.core.cluster.SizeLimit;
+import io.quorate.core.controller.state.DeclarationV1;
 import io.quorate.core.message.ClientReply;
 import io.quorate.core.message.ClientRequest;
 import io.quorate.core.redis.Reply;
@@ -21,13 +24,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the parameters of Redis that the cluster stores: the default limit and durability at the active controller, and the keyspace
+ * Changes the parameters of Redis that the cluster stores: the default limit, the durability and the users at the active controller, and the keyspace
  * notifications in the partitions. Confined to the worker's event loop.
  */
 final class RedisParameters implements ServerOptions.DefaultLimit {
@@ -81,7 +85,8 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
         String body = AdminJson.write(new AdminApi.DefaultLimitUpdate(
                 wanted.maxBytes(),
                 wanted.policy().map(SizeLimit.Policy::label),
-                wanted.durability().map(Durability::label)));
+                wanted.durability().map(Durability::label),
+                Optional.empty()));
         post(addresses.getFirst(), "/default-limit", body, problem -> {
             if (problem.isPresent()) {
                 callback.accept(problem);
@@ -94,22 +99,57 @@ final class RedisParameters implements ServerOptions.DefaultLimit {
 
     /** Sends a change to a controller as a node, and calls back with the reason if it was not accepted. */
     void post(String controller, String path, String json, Consumer<Optional<String>> callback) {
+        send(
+                controller,
+                path,
+                json,
+                result -> callback.accept(
+                        result instanceof NodeHttpClient.Result.Response response && response.status() / 100 == 2
+                                ? Optional.empty()
+                                : Optional.of(describe(result))));
+    }
+
+    /** Sends an edit of the users, and asks for the rules that follow. Further attempts go to further controllers. */
+    void edit(int attempt, AccessRules declaration, Consumer<NodeHttpClient.Result> callback) {
+        List<String> addresses = controllers.get();
+        if (addresses.isEmpty()) {
+            callback.accept(new NodeHttpClient.Result.NotSent(UNREACHABLE));
+            return;
+        }
+        send(addresses.get(attempt % addresses.size()), "/acl", DeclarationV1.json(declaration), result -> {
+            sendHeartbeat.run();
+            callback.accept(result);
+        });
+    }
+
+    private void send(String controller, String path, String json, Consumer<NodeHttpClient.Result> callback) {
         if (http == null) {
             http = new NodeHttpClient(vertx, dialer, TIMEOUT_MILLIS, MAX_RESPONSE_BYTES);
         }
         Map<String, String> headers = Map.of("Content-Type", MediaTypes.JSON);
         http.send(
                 new NodeHttpClient.Request("POST", controller, path, headers, Bytes.utf8(json), TIMEOUT_MILLIS),
-                result -> callback.accept(
-                        switch (result) {
-                            case NodeHttpClient.Result.Response response ->
-                                response.status() / 100 == 2
-                                        ? Optional.empty()
-                                        : Optional.of("the controller responded with " + response.status()
-                                                + response.detail());
-                            case NodeHttpClient.Result.NotSent _, NodeHttpClient.Result.Lost _ ->
-                                Optional.of(UNREACHABLE);
-                        }));
+                callback);
+    }
+
+    static String describe(NodeHttpClient.Result result) {
+        return result instanceof NodeHttpClient.Result.Response response
+                ? "the controller responded with " + response.status() + response.detail()
+                : UNREACHABLE;
+    }
+
+    /** Makes these the parameters of the nodes that have none of their own. Release 0.6.0 cannot store them. */
+    void share(SortedMap<String, String> own, Consumer<Optional<String>> callback) {
+        List<String> addresses = controllers.get();
+        if (own.equals(health.redis.current().parameters()) || loop.core.level() < FeatureLevel.V0_7) {
+            callback.accept(Optional.empty());
+        } else if (addresses.isEmpty()) {
+            callback.accept(Optional.of(UNREACHABLE));
+        } else {
+            var update = new AdminApi.DefaultLimitUpdate(
+                    Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(own));
+            post(addresses.getFirst(), "/default-limit", AdminJson.write(update), callback);
+        }
     }
 
     private void awaitLimit(Parameters wanted, int polls, Consumer<Optional<String>> callback) {

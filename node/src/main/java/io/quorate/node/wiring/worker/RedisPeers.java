@@ -9,7 +9,7 @@ import io.quorate.core.message.Message;
 import io.quorate.core.redis.ScriptEngine;
 import io.quorate.core.wire.MessageCodecV1;
 import io.quorate.node.peer.PeerLinks;
-import io.quorate.resp.execution.CommandRewrites;
+import io.quorate.resp.execution.ServerParameters;
 import io.quorate.resp.execution.SharedState;
 import io.quorate.resp.peers.PeerQueries;
 import io.quorate.resp.peers.Scheduler;
@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 
 /** Connects a worker's {@link SharedState} to its event loop, its core and its peer links. */
 record RedisPeers(Context context, WorkerLoop loop, PeerLinks links) implements PeerQueries.Network, Scheduler {
-    SharedState createState(String self, ScriptEngine engine, CommandRewrites rewrites, long maxUnsentBytes) {
-        return SharedState.of(new PeerQueries(self, this, this), this, engine, rewrites, this::feed, maxUnsentBytes);
+    SharedState createState(String self, ScriptEngine engine, ServerParameters parameters, long maxUnsentBytes) {
+        return SharedState.of(new PeerQueries(self, this, this), this, engine, parameters, this::feed, maxUnsentBytes);
     }
 
     private void feed(FeedRequest request, Consumer<FeedOutcome> callback) {

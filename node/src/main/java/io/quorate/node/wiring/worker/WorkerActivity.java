@@ -1,7 +1,9 @@
 package io.quorate.node.wiring.worker;
 
 import io.quorate.api.Problem;
+import io.quorate.core.access.Permissions;
 import io.quorate.core.activity.HotKeys;
+import io.quorate.core.activity.Refusal;
 import io.quorate.core.activity.Traffic;
 import io.quorate.core.activity.WorkerSample;
 import io.quorate.core.cluster.Now;
@@ -11,12 +13,15 @@ import io.quorate.node.telemetry.Telemetry;
 import io.quorate.node.wiring.stats.WorkerStats;
 import io.quorate.redis.LeaderCommands;
 import io.quorate.resp.WorkerRedis;
+import io.quorate.resp.stats.RefusalLog;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Observes a worker's client requests for its metrics, the web console and {@code quorate top}. Confined to the event loop. */
 final class WorkerActivity {
@@ -25,6 +30,8 @@ final class WorkerActivity {
 
     /** The Redis errors that correspond to an HTTP status of 500 or above. */
     private static final Set<String> SERVER_ERRORS = Set.of("loading", "misconf", "noreplicas", "tryagain", "unknown");
+
+    private static final int MAX_SAMPLED_REFUSALS = 8;
 
     final Telemetry telemetry;
 
@@ -80,6 +87,13 @@ final class WorkerActivity {
         return new WorkerService.Activity(hotKeys.rates(now.monotonicNanos()), loop.core.slowRequests(now));
     }
 
+    List<Refusal> refusals(Permissions reader) {
+        RefusalLog log = stats.get().refusals();
+        return Stream.concat(log.entries(false).stream(), log.entries(true).stream())
+                .map(entry -> entry.shownTo(reader))
+                .toList();
+    }
+
     WorkerSample sample() {
         WorkerStats now = stats.get();
         Optional<WorkerRedis> redis = now.redis();
@@ -105,7 +119,11 @@ final class WorkerActivity {
                                 .orElse(0L)),
                         Optional.of(redis.map(server -> (long) server.tracking().clients())
                                 .orElse(0L)),
-                        Optional.of(now.migrations())),
+                        Optional.of(now.migrations()),
+                        Optional.of(now.refusals().entries(false).stream()
+                                .limit(MAX_SAMPLED_REFUSALS)
+                                .map(entry -> entry.shownTo(Permissions.NONE))
+                                .toList())),
                 now.sample().transactions(),
                 Optional.of(now.store().cache()),
                 Optional.of((long) now.sample().totals().backlogPercent()));

@@ -116,7 +116,8 @@ final class WorkerNode implements Supervisor.Instance {
         core.attach(disk.search);
         this.health = new WorkerHealth(
                 new HealthMonitor(id(), core, Clock.SYSTEM.now()),
-                new WorkerRedisConfig(options.config().redis()));
+                new WorkerRedisConfig(
+                        options.config().redis(), options.process().redisParameters()::inherit));
         this.loop = new WorkerLoop(vertx, context, core, disk, this::fatal);
         this.store = new StoreExecutor(
                 id(), disk.store, loop, Clock.SYSTEM, options.config().redis().scriptSteps());
@@ -216,7 +217,7 @@ final class WorkerNode implements Supervisor.Instance {
     private Future<Void> startServers(PeerLinks opened) {
         long unsentBytes = ClientServers.clientMemoryBytes(options) / 2;
         SharedState shared = new RedisPeers(context, loop, opened)
-                .createState(id(), scripts, options.config().redis().rewrites(), unsentBytes);
+                .createState(id(), scripts, options.process().redisParameters(), unsentBytes);
         events.attach(shared.peers());
         var environment = new WorkerRedisEnvironment(
                 disk.store,

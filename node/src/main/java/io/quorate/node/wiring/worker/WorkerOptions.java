@@ -9,6 +9,7 @@ import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.node.config.MemoryBudget;
 import io.quorate.node.config.Network;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.RedisBehavior;
 import io.quorate.node.config.RedisPorts;
 import io.quorate.node.config.WorkerConfig;
 import io.quorate.node.directory.DataDirectory;
@@ -18,6 +19,7 @@ import io.quorate.platform.failure.StartupException;
 import io.quorate.platform.net.BindAddresses;
 import io.quorate.platform.net.HostPort;
 import io.quorate.resp.client.ClientState;
+import io.quorate.resp.execution.ServerParameters;
 import io.quorate.resp.execution.SnapshotLink;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -41,12 +43,11 @@ public record WorkerOptions(
      * What the loops of one worker share.
      *
      * @param redisClients by client ID
-     * @param redisParameters what CONFIG SET has changed for this process
      */
     public record Shared(
             LoopServers servers,
             ConcurrentMap<Long, ClientState> redisClients,
-            ConcurrentMap<String, String> redisParameters,
+            ServerParameters redisParameters,
             SnapshotLink snapshots) {
         public int loops() {
             return servers.loops();
@@ -88,7 +89,11 @@ public record WorkerOptions(
         MemoryBudget memory = MemoryBudget.inThisProcess(
                 processWorkers, count, config.worker().memoryBytes());
         Shared process = new Shared(
-                new LoopServers(count), new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new SnapshotLink());
+                new LoopServers(count),
+                new ConcurrentHashMap<>(),
+                new ServerParameters(
+                        RedisBehavior.DEFAULTS, config.worker().redis().parameters()),
+                new SnapshotLink());
         List<WorkerOptions> loops = new ArrayList<>();
         for (int number = 1; number <= count; number++) {
             loops.add(new WorkerOptions(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -106,6 +107,17 @@ public record WorkerQueries(List<Supervisor<WorkerNode>> loops) {
                 PARAMETERS_TIMEOUT,
                 Optional.of(NO_ANSWER),
                 (node, answer) -> node.parameters.post(controller, path, json, answer::complete));
+    }
+
+    /** Makes these the parameters of the nodes that have none of their own. After a failure, it may be repeated. */
+    public void share(SortedMap<String, String> parameters) throws IOException {
+        Optional<String> problem = ask(
+                PARAMETERS_TIMEOUT,
+                Optional.of(NO_ANSWER),
+                (node, answer) -> node.parameters.share(parameters, answer::complete));
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
+        }
     }
 
     /** Changes the Redis parameters of the cluster, and returns their values. After a failure, it may be repeated. */

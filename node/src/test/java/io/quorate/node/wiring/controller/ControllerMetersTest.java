@@ -75,7 +75,8 @@ class ControllerMetersTest {
                     List.of(worker(WorkerView.Status.UP, -1_500), worker(WorkerView.Status.DOWN, 9_000)),
                     List.of(),
                     List.of(3),
-                    new Survival("", new Survival.Failures(1, 0, 0), new Survival.Failures(2, 1, 0)))));
+                    new Survival("", new Survival.Failures(1, 0, 0), new Survival.Failures(2, 1, 0)),
+                    List.of())));
             assertThat(telemetry.scrape())
                     .contains(
                             "quorate_controller_active 1.0",

@@ -92,7 +92,7 @@ class HeartbeatSenderTest {
                     options,
                     new WorkerHealth(
                             new HealthMonitor("w1", core, Clock.SYSTEM.now()),
-                            new WorkerRedisConfig(options.config().redis())),
+                            new WorkerRedisConfig(options.config().redis(), _ -> {})),
                     () -> {
                         whileBuilding.run();
                         return Release.SOFTWARE;

@@ -36,6 +36,7 @@ import io.quorate.core.replica.lead.pipeline.ReadOnlyDatabases;
 import io.quorate.core.replica.lead.pipeline.RequestView;
 import io.quorate.core.replica.lead.pipeline.Transaction;
 import io.quorate.core.replica.lead.pipeline.WriteLimits;
+import io.quorate.core.replica.limit.Inspections;
 import io.quorate.core.replica.limit.LimitedDatabase;
 import io.quorate.core.replica.lock.Claim;
 import io.quorate.core.replica.quorum.RelaxedReplies;
@@ -45,6 +46,7 @@ import io.quorate.core.replica.response.Origin;
 import io.quorate.core.replica.rules.Rule;
 import io.quorate.core.transaction.TransactionPlan;
 import io.quorate.core.wire.PubSubCodecV1;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,6 +65,8 @@ import org.jspecify.annotations.Nullable;
  * seen, and for the lease.
  */
 final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.Pending, RequestView.BlindKeys {
+    /** Of a long request, this many keys count as used. */
+    private static final int MAX_NOTED_KEYS = 2_048;
 
     /** A request ends once its replies are this large. Those of a writing request may have to be logged. */
     private static final long MAX_READ_REPLY_BYTES = 1 << 20;
@@ -332,6 +336,7 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         if (transaction == null && shared.searches().delays(done.changes())) {
             return Optional.of(new Next.AwaitTurn(shared.searches()::await));
         }
+        noteUses(done.changes().usedKeys);
         if (isFull) {
             log.add(Errors.failure(Errors.OVER_LIMIT));
         } else if (!limits.pressure.diskSpace().admits(done.spaceUse())) {
@@ -344,7 +349,18 @@ final class RedisEvaluator extends PipelineRequest implements CommandEvaluator.P
         return Optional.empty();
     }
 
+    private void noteUses(List<UsedKey> keys) {
+        for (int at = 0; at < keys.size(); at++) {
+            UsedKey key = keys.get(at);
+            if ((key.isFound() || key.isStored()) && !Inspections.include(running)) {
+                context.redis().used(key.storedKey(), context.nanos());
+            }
+        }
+    }
+
     private Next runLong(RedisBatchLog log) {
+        DeclaredKeys.of(context.commands, log.next(), request.database(), MAX_NOTED_KEYS)
+                .forEach(key -> context.redis().used(key, context.nanos()));
         Optional<LimitedDatabase> limited =
                 shared.limits().sizes.of(request.database().prefix());
         if (request.writes()

@@ -1,12 +1,14 @@
-package io.quorate.node.redisconf;
+package io.quorate.node.acl;
 
 import io.quorate.core.access.AccessRules;
+import io.quorate.core.access.AccessRules.User;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.Grant.Kind;
 import io.quorate.core.key.Numbering;
 import io.quorate.node.access.DeclaredUser;
 import io.quorate.node.access.Secrets;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Line;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,29 +17,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
  * Translates the rules of one ACL user. Each {@link Selector} becomes a {@code redis:} grant, unless the user may do
  * everything, and prefixes become grants of their own. The result never allows more than the rules do in Redis.
  */
-final class UserRules {
+public final class UserRules {
     /** What all users of a configuration share. The roles are Valkey's, by name. */
-    record Context(
+    public record Context(
             boolean hasAllChannels,
             boolean hasCertificates,
             Numbering numbering,
             int databases,
             Map<String, Line> roles) {
+        /** The default of Redis's directive {@code databases}. */
+        public static final int REDIS_DATABASES = 16;
+
         Context with(Numbering other) {
             return new Context(hasAllChannels, hasCertificates, other, databases, roles);
         }
     }
 
     private static final List<String> ADMIN_COMMANDS = List.of(
+            "ACL DELUSER",
             "ACL DRYRUN",
             "ACL GETUSER",
             "ACL LIST",
+            "ACL LOAD",
+            "ACL LOG",
+            "ACL SAVE",
+            "ACL SETUSER",
             "ACL USERS",
             "CLIENT KILL",
             "CONFIG RESETSTAT",
@@ -70,54 +81,90 @@ final class UserRules {
 
     private final Line line;
     private final Context context;
-    private final Set<String> digests = new LinkedHashSet<>();
+
+    /** As the cluster stores them. Those of the rules are digests. */
+    private final Set<String> hashes = new LinkedHashSet<>();
+
     private final List<Selector> selectors = new ArrayList<>();
     private final List<String> roles = new ArrayList<>();
     private boolean isOn;
     private boolean acceptsAnyPassword;
 
     /** @param line {@code user NAME RULE...} or {@code role NAME RULE...} */
-    private UserRules(Line line, Context context) throws InvalidSettingsException {
+    UserRules(Line line, Context context) throws InvalidSettingsException {
         this.line = line;
         this.context = context;
         reset();
-        List<String> words = line.values();
-        for (int position = 1; position < words.size(); position++) {
-            StringBuilder rule = new StringBuilder(words.get(position));
-            while (rule.indexOf("(") == 0 && !words.get(position).endsWith(")") && position + 1 < words.size()) {
-                rule.append(' ').append(words.get(++position));
+        apply(line.values().subList(1, line.values().size()));
+    }
+
+    void apply(List<String> words) throws InvalidSettingsException {
+        for (int at = 0; at < words.size(); at++) {
+            StringBuilder rule = new StringBuilder(words.get(at));
+            while (rule.indexOf("(") == 0 && !words.get(at).endsWith(")") && at + 1 < words.size()) {
+                rule.append(' ').append(words.get(++at));
             }
-            apply(rule.toString(), position);
+            apply(rule.toString(), at + 1);
         }
     }
 
-    static DeclaredUser translate(Line line, Context context) throws InvalidSettingsException {
+    /** Continues from the state and the passwords of a stored user. */
+    void adopt(User user) {
+        isOn = !user.disabled();
+        resetPasswords(user.hashes().contains(User.ANY_PASSWORD));
+        hashes.addAll(acceptsAnyPassword ? List.of() : user.hashes());
+    }
+
+    User user(List<String> ownRoles) throws InvalidSettingsException {
+        if (hashes.size() > DeclaredUser.MAX_PASSWORDS) {
+            throw line.error("has more than " + DeclaredUser.MAX_PASSWORDS + " passwords. Remove the unused ones.");
+        }
+        return User.of(isOn, acceptsAnyPassword ? List.of(User.ANY_PASSWORD) : List.copyOf(hashes), ownRoles);
+    }
+
+    /** Returns the rules of each selector, including those of the roles, the main one first. */
+    List<String> selectors() throws InvalidSettingsException {
+        expandRoles();
+        return Stream.concat(
+                        Stream.of(selectors.getFirst().text()),
+                        selectors.stream().skip(1).map(Selector::text).distinct())
+                .toList();
+    }
+
+    private void expandRoles() throws InvalidSettingsException {
+        for (String role : roles) {
+            Line definition = context.roles().get(role);
+            if (definition == null) {
+                throw line.error("has the role " + role + ", which no line defines.");
+            }
+            selectors.addAll(new UserRules(definition, context).selectors);
+        }
+        roles.clear();
+    }
+
+    static void checkName(Line line) throws InvalidSettingsException {
         if (line.values().isEmpty() || !AccessRules.isName(line.values().getFirst())) {
             throw line.error(
-                    "needs a name of 1 to 64 letters, digits, '.', '_', '@' or '-', starting with a letter or digit.");
+                    "needs a name of 1 to 128 letters, digits, '.', '_', '@' or '-', starting with a letter or digit.");
         }
+    }
+
+    public static DeclaredUser translate(Line line, Context context) throws InvalidSettingsException {
+        checkName(line);
         UserRules user = new UserRules(line, context);
         String name = line.values().getFirst();
         if (!user.isOn) {
             return new DeclaredUser(name, List.of(), false, List.of());
         }
-        if (user.digests.size() > DeclaredUser.MAX_PASSWORDS) {
-            throw line.error("has more than " + DeclaredUser.MAX_PASSWORDS + " passwords. Remove the unused ones.");
-        }
-        if (context.hasCertificates() && user.digests.isEmpty() && !user.acceptsAnyPassword) {
-            user.digests.add(DIGEST_OF_NO_PASSWORD);
-        }
-        for (String role : user.roles) {
-            Line definition = context.roles().get(role);
-            if (definition == null) {
-                throw line.error("has the role " + role + ", which no line defines.");
-            }
-            user.selectors.addAll(new UserRules(definition, context).selectors);
-        }
-        List<Grant> grants = user.grants();
+        List<String> digests = user.user(List.of()).hashes().stream()
+                .filter(_ -> !user.acceptsAnyPassword)
+                .map(hash -> hash.substring(User.DIGEST.length()))
+                .toList();
+        boolean hasOnlyCertificate = context.hasCertificates() && digests.isEmpty() && !user.acceptsAnyPassword;
+        List<Grant> grants = user.grants(0);
         return new DeclaredUser(
                 name,
-                List.copyOf(user.digests),
+                hasOnlyCertificate ? List.of(DIGEST_OF_NO_PASSWORD) : digests,
                 user.acceptsAnyPassword,
                 grants,
                 grants.equals(AccessRules.ALL_GRANTS)
@@ -154,7 +201,7 @@ final class UserRules {
     }
 
     private void resetPasswords(boolean acceptsAny) {
-        digests.clear();
+        hashes.clear();
         acceptsAnyPassword = acceptsAny;
     }
 
@@ -175,14 +222,14 @@ final class UserRules {
             }
             case String word
             when word.startsWith(">") || word.startsWith("#") -> {
-                digests.add(digest(rule));
+                Optional<String> known = find(rule);
+                hashes.add(known.isPresent() ? known.get() : User.DIGEST + digest(rule));
                 acceptsAnyPassword = false;
             }
             case String word
             when word.startsWith("<") || word.startsWith("!") -> {
-                if (!digests.remove(digest(rule))) {
-                    throw line.error("removes a password that the user does not have.");
-                }
+                hashes.remove(
+                        find(rule).orElseThrow(() -> line.error("removes a password that the user does not have.")));
             }
             case String word
             when word.startsWith("(") && word.endsWith(")") -> {
@@ -198,8 +245,19 @@ final class UserRules {
     /** The error does not quote the word, which may be a password without its '>'. */
     private void applyTo(Selector selector, String rule, int position) throws InvalidSettingsException {
         if (!rule.isEmpty() && !selector.apply(rule)) {
-            throw line.error("has an unknown word as its rule " + position + ".");
+            throw line.error((rule.startsWith("(") ? "has an unmatched parenthesis in" : "has an unknown word as")
+                    + " its rule " + position + ".");
         }
+    }
+
+    /** Returns the user's hash of the password that a rule names. */
+    private Optional<String> find(String rule) throws InvalidSettingsException {
+        String digest = digest(rule);
+        boolean isPlain = rule.startsWith(">") || rule.startsWith("<");
+        return hashes.stream()
+                .filter(hash ->
+                        isPlain ? Secrets.matchesExactly(rule.substring(1), hash) : Secrets.hasDigest(hash, digest))
+                .findFirst();
     }
 
     private String digest(String rule) throws InvalidSettingsException {
@@ -212,7 +270,9 @@ final class UserRules {
         return rule.substring(1);
     }
 
-    private List<Grant> grants() throws InvalidSettingsException {
+    /** @param others the number of further grants that the role has */
+    List<Grant> grants(int others) throws InvalidSettingsException {
+        expandRoles();
         if (selectors.stream().anyMatch(Selector::allowsEverything)) {
             return AccessRules.ALL_GRANTS;
         }
@@ -226,12 +286,15 @@ final class UserRules {
                             + " be enforced. Split it into several users.");
         }
         List<Grant> prefixes = used.size() == 1 ? used.getFirst().prefixGrants() : readable(used);
-        boolean needsPatterns = used.size() > 1 || !used.getFirst().hasOnlyPrefixes() || prefixes.size() > MAX_PREFIXES;
+        boolean needsPatterns =
+                used.size() > 1 || !used.getFirst().hasOnlyPrefixes() || prefixes.size() > MAX_PREFIXES - others;
         Set<Grant> grants = new LinkedHashSet<>();
         for (Selector selector : used) {
             grants.add(selector.redisGrant(needsPatterns));
         }
-        prefixes.stream().limit(MAX_PREFIXES + 1 - used.size()).forEach(grants::add);
+        prefixes.stream()
+                .limit(Math.max(0, MAX_PREFIXES + 1 - used.size() - others))
+                .forEach(grants::add);
         if (allowsAny(used, FUNCTION_COMMANDS) && !grants.contains(new Grant(Kind.WRITE, ""))) {
             grants.add(Grant.ofFunctions(Kind.WRITE));
         }

@@ -1,7 +1,7 @@
-package io.quorate.resp.protocol;
+package io.quorate.core.redis;
 
 import io.quorate.core.access.AccessRules;
-import io.quorate.core.access.Caller;
+import io.quorate.core.access.Declarations;
 import io.quorate.core.access.Grant;
 import io.quorate.core.access.GrantSyntax;
 import io.quorate.core.access.Permissions;
@@ -10,13 +10,12 @@ import io.quorate.core.key.Database;
 import io.quorate.core.key.InternalRecord;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.core.key.Numbering;
-import io.quorate.core.port.AccessService;
-import io.quorate.core.redis.Reply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -29,15 +28,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A user in the notation of Redis's ACL rules. It has no password hashes. Databases are in Valkey's rule {@code db=}, and
+ * A user in the notation of Redis's ACL rules. Databases are in Valkey's rule {@code db=}, and
  * those with other key patterns than the first are selectors.
  *
- * @param flags {@code on}, and {@code nopass} for a user that needs no password
+ * @param flags {@code on} or {@code off}, and {@code nopass} for a user that needs no password
+ * @param digests of the passwords that {@code ACL SETUSER} has set. The others have no such form.
+ * @param selectors as {@code ACL SETUSER} has left them; without any, the rules are derived from the grants
  */
 public record AclUser(
         String name,
         List<String> flags,
+        List<String> digests,
         List<String> roles,
+        List<String> selectors,
         List<Grant> grants,
         Permissions permissions,
         Numbering numbering) {
@@ -59,68 +62,111 @@ public record AclUser(
         return names;
     }
 
-    public static Optional<AclUser> find(AccessService access, Numbering numbering, String name) {
-        AccessRules rules = access.rules();
+    public static Optional<AclUser> find(AccessRules rules, Numbering numbering, String name) {
         if (name.equals(DEFAULT) && rules.security() != Security.REQUIRED) {
             return Optional.of(new AclUser(
-                    name, List.of("on", "nopass"), List.of(), AccessRules.ALL_GRANTS, Permissions.ALL, numbering));
+                    name,
+                    List.of("on", "nopass"),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    AccessRules.ALL_GRANTS,
+                    Permissions.ALL,
+                    numbering));
         }
-        return Optional.ofNullable(rules.users().get(name))
-                .map(user -> new AclUser(
-                        name,
-                        user.acceptsAnyPassword() ? List.of("on", "nopass") : List.of("on"),
-                        user.roles(),
-                        rules.grants(user),
-                        access.of(Caller.delegated(name, "")),
-                        numbering));
+        return rules.users().containsKey(name) ? Optional.of(of(rules, numbering, name)) : Optional.empty();
+    }
+
+    /** Describes a user that exists. A configuration declares a disabled one without any grants. */
+    public static AclUser of(AccessRules rules, Numbering numbering, String name) {
+        AccessRules.User user = Objects.requireNonNull(rules.users().get(name));
+        boolean isOff = user.disabled()
+                || (Declarations.isDeclared(rules, name) && rules.grants(user).isEmpty());
+        String state = isOff ? "off" : "on";
+        return new AclUser(
+                name,
+                user.hashes().contains(AccessRules.User.ANY_PASSWORD) ? List.of(state, "nopass") : List.of(state),
+                user.hashes().stream()
+                        .filter(hash -> hash.startsWith(AccessRules.User.DIGEST))
+                        .map(hash -> hash.substring(AccessRules.User.DIGEST.length()))
+                        .toList(),
+                user.roles(),
+                Declarations.selectors(rules, name),
+                rules.grants(user),
+                rules.permissions(user),
+                numbering);
     }
 
     /** Returns the line of ACL LIST. */
     public String line() {
-        List<Rules> all = rules();
-        return joined(Stream.concat(
-                Stream.of("user", name, String.join(" ", flags), text(all.getFirst(), "resetchannels")),
-                all.stream().skip(1).map(selector -> "(" + text(selector, "") + ")")));
+        return joined(Stream.of(
+                        Stream.of("user", name),
+                        flags.stream(),
+                        digests.stream().map(digest -> "#" + digest),
+                        rules().stream())
+                .flatMap(words -> words));
+    }
+
+    /** Returns the rules for keys, channels and commands, with each further selector in parentheses. */
+    public List<String> rules() {
+        List<Rules> all = parts();
+        return Stream.concat(
+                        Stream.of(text(all.getFirst(), "resetchannels").split(" ")),
+                        all.stream().skip(1).map(selector -> "(" + text(selector, "") + ")"))
+                .toList();
     }
 
     /** Omits {@code alldbs}, which is the default. */
     private static String text(Rules rules, String reset) {
         return joined(Stream.of(
-                rules.keys(), rules.databases().replace(ALL_DATABASES, ""), reset, rules.channels(), rules.commands()));
+                rules.keys(),
+                rules.databases().replace(ALL_DATABASES, "").replaceAll("db=$", "resetdbs"),
+                reset,
+                rules.channels(),
+                rules.commands()));
     }
 
     /** Returns the reply of ACL GETUSER. Some clients read Redis's fields by position, so the others are last. */
-    public Reply details() {
-        List<Rules> all = rules();
+    public Reply details(boolean withDigests) {
+        List<Rules> all = parts();
         return Reply.map(
                 "flags passwords commands keys channels selectors roles databases",
                 new Reply.SetReply(flags.stream().map(Reply::bulk).toList()),
-                Reply.array(),
+                Reply.array(withDigests ? digests : List.of(), Reply::bulk),
                 Reply.bulk(all.getFirst().commands()),
                 Reply.bulk(all.getFirst().keys()),
                 Reply.bulk(all.getFirst().channels()),
-                Reply.array(
-                        all.subList(1, all.size()),
-                        selector -> Reply.map(
-                                "commands keys channels databases",
-                                Reply.bulk(selector.commands()),
-                                Reply.bulk(selector.keys()),
-                                Reply.bulk(selector.channels()),
-                                Reply.bulk(selector.databases()))),
+                Reply.array(all.subList(1, all.size()), AclUser::details),
                 Reply.array(roles, Reply::bulk),
                 Reply.bulk(all.getFirst().databases()));
     }
 
+    private static Reply details(Rules selector) {
+        Reply commands = Reply.bulk(selector.commands());
+        Reply keys = Reply.bulk(selector.keys());
+        Reply channels = Reply.bulk(selector.channels());
+        return selector.databases().equals(ALL_DATABASES)
+                ? Reply.map("commands keys channels", commands, keys, channels)
+                : Reply.map(
+                        "commands keys channels databases", commands, keys, channels, Reply.bulk(selector.databases()));
+    }
+
+    private static Rules parse(String rules) {
+        return new Rules(words(rules, "[~%]"), words(rules, "alldbs|db="), words(rules, "&"), words(rules, "[+-]"));
+    }
+
     /** Returns the user's main rules, and then the selectors. Redis grants that name their own keys are such rules already. */
-    private List<Rules> rules() {
+    private List<Rules> parts() {
+        if (!selectors.isEmpty()) {
+            return selectors.stream().map(AclUser::parse).toList();
+        }
         List<String> redis = grants.stream()
                 .filter(grant -> grant.kind() == Grant.Kind.REDIS)
                 .map(grant ->
                         GrantSyntax.texts(List.of(grant), numbering).getFirst().substring("redis:".length()))
                 .toList();
         List<Rules> all = redis.stream()
-                .map(each -> new Rules(
-                        words(each, "[~%]"), words(each, "alldbs|db="), words(each, "&"), words(each, "[+-]")))
+                .map(AclUser::parse)
                 .filter(each -> !each.databases().isEmpty())
                 .collect(Collectors.toCollection(ArrayList::new));
         if (all.isEmpty()) {
@@ -131,7 +177,7 @@ public record AclUser(
                     .forEach((keys, databases) ->
                             all.add(new Rules(keys, databases, all.isEmpty() ? channels : "", commands)));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static String words(String rules, String start) {
@@ -192,7 +238,7 @@ public record AclUser(
         return "+@all"
                 + unless(
                         permissions.admin(),
-                        "-acl|list -acl|users -client|kill -config|resetstat -config|rewrite -config|set -flushall -flushdb -script|flush -shutdown")
+                        "-acl|deluser -acl|list -acl|load -acl|log -acl|save -acl|setuser -acl|users -client|kill -config|resetstat -config|rewrite -config|set -flushall -flushdb -script|flush -shutdown")
                 + unless(permissions.monitor(), "-client|list -commandlog -latency -slowlog")
                 + unless(permissions.monitor() && permissions.canRead(KeyPrefix.ALL), "-monitor")
                 + unless(permissions.canRead(InternalRecord.FUNCTIONS.in(Database.SHARDED)), "-function|dump")

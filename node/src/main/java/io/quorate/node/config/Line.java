@@ -1,6 +1,5 @@
-package io.quorate.node.redisconf;
+package io.quorate.node.config;
 
-import io.quorate.node.config.InvalidSettingsException;
 import io.quorate.platform.text.Printable;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -15,19 +14,19 @@ import java.util.regex.Pattern;
  * @param origin where it was given, such as {@code /etc/redis/redis.conf, line 12}
  * @param name in lower case
  */
-record Line(String origin, String name, List<String> values) {
+public record Line(String origin, String name, List<String> values) {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,18})([kmg]?)(b?)");
 
-    Line {
+    public Line {
         values = List.copyOf(values);
     }
 
     /** @param problem continues a sentence that starts with the directive's name */
-    InvalidSettingsException error(String problem) {
+    public InvalidSettingsException error(String problem) {
         return new InvalidSettingsException(Printable.of(origin + ": '" + name + "' " + problem));
     }
 
-    String value() throws InvalidSettingsException {
+    public String value() throws InvalidSettingsException {
         if (values.size() != 1) {
             throw error("needs one value, but has " + values.size() + "."
                     + (values.isEmpty()
@@ -38,7 +37,7 @@ record Line(String origin, String name, List<String> values) {
     }
 
     /** Returns the value in lower case. */
-    String choice(String... words) throws InvalidSettingsException {
+    public String choice(String... words) throws InvalidSettingsException {
         String word = value().toLowerCase(Locale.ROOT);
         if (!List.of(words).contains(word)) {
             throw error("must be one of " + String.join(", ", words) + ".");
@@ -46,11 +45,11 @@ record Line(String origin, String name, List<String> values) {
         return word;
     }
 
-    boolean isYes() throws InvalidSettingsException {
+    public boolean isYes() throws InvalidSettingsException {
         return choice("yes", "no").equals("yes");
     }
 
-    int number(int min, int max) throws InvalidSettingsException {
+    public int number(int min, int max) throws InvalidSettingsException {
         long number = value().matches("\\d{1,18}") ? Long.parseLong(value()) : -1;
         if (number < min || number > max) {
             throw error("must be an integer from " + min + " to " + max + ".");
@@ -59,7 +58,7 @@ record Line(String origin, String name, List<String> values) {
     }
 
     /** Parses a size in Redis's units, where 1k is 1000 bytes and 1kb is 1024. */
-    long bytes() throws InvalidSettingsException {
+    public long bytes() throws InvalidSettingsException {
         Matcher size = SIZE.matcher(value().toLowerCase(Locale.ROOT));
         if (size.matches()) {
             int exponent = size.group(2).isEmpty() ? 0 : "kmg".indexOf(size.group(2)) + 1;
@@ -72,7 +71,7 @@ record Line(String origin, String name, List<String> values) {
         throw error("must be a size such as 1048576, 100mb or 2gb.");
     }
 
-    Path path(Path directory) throws InvalidSettingsException {
+    public Path path(Path directory) throws InvalidSettingsException {
         try {
             return directory.resolve(value());
         } catch (InvalidPathException invalid) {

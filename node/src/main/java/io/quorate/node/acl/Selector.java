@@ -1,4 +1,4 @@
-package io.quorate.node.redisconf;
+package io.quorate.node.acl;
 
 import io.quorate.api.Bytes;
 import io.quorate.core.access.Grant;
@@ -7,11 +7,16 @@ import io.quorate.core.access.RedisRules;
 import io.quorate.core.key.Database;
 import io.quorate.core.key.KeyPrefix;
 import io.quorate.node.config.InvalidSettingsException;
+import io.quorate.node.config.Line;
 import io.quorate.redis.command.AclCategories;
+import io.quorate.redis.command.MissingCommands;
 import io.quorate.resp.command.CommandTable;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,15 +24,6 @@ import java.util.stream.Stream;
 
 /** One set of commands with its keys, channels and databases: the main rules of an ACL user, or those in parentheses. */
 final class Selector {
-    /** Commands of Redis, Valkey or their modules that Quorate lacks. Any other unknown name is probably misspelled. */
-    private static final String MISSING_COMMANDS =
-            "\\w+\\.[.\\w]+|bit(convert|rangeintarray|roarop)|s?p?(expire(at|time)?|ttl)"
-                    + "|ar(count|del|delrange|get|getrange|grep|info|insert|lastitems|len|mget|mset|next|op|ring|scan|seek|set)"
-                    + "|v(add|card|dim|emb|getattr|info|ismember|links|randmember|range|rem|setattr|sim)|ph(path\\w+|prefixes|[gs]et)"
-                    + "|backup|bless|b?lmovem|b?zmove|zmovemember|debug|delex|digest|failover|himport|hotkeys|increx|migrate|pfdebug"
-                    + "|pfselftest|replicaof|restore-asking|saddex|sdiffcard|sflush|slaveof|spersist|sunioncard|swapdb"
-                    + "|trimslots|xackdel|xcfgset|xdelex|xidmprecord|xnack";
-
     /** The categories of the data types that Quorate lacks. */
     private static final Set<String> EMPTY_CATEGORIES =
             Set.of("array bloom cms cuckoo pathhash ratelimit tdigest timeseries topk vectorset".split(" "));
@@ -59,7 +55,7 @@ final class Selector {
             case "allcommands", "+@all" -> replace(commands, "+@all");
             case "nocommands", "-@all" -> commands.clear();
             case "alldbs" -> databases = Optional.empty();
-            case "resetdbs" -> databases = Optional.of(List.of());
+            case "resetdbs", "db=" -> databases = Optional.of(List.of());
             case String _
             when word.matches("db=\\d{1,9}(,\\d{1,9}){0,255}") ->
                 databases = Optional.of(Stream.of(word.substring("db=".length()).split(","))
@@ -91,13 +87,34 @@ final class Selector {
     private void addCommand(String rule) throws InvalidSettingsException {
         String name = rule.substring(1).split("\\|", 2)[0];
         boolean isKnown = name.startsWith("@")
-                || name.matches(MISSING_COMMANDS)
+                || MissingCommands.contains(name)
                 || CommandTable.find(Bytes.utf8(name)).isPresent();
         if (isKnown && RedisRules.parse(rule).isPresent()) {
             commands.add(rule);
         } else if (!name.startsWith("_ft") && !EMPTY_CATEGORIES.contains(name.replaceFirst("^@", ""))) {
             throw line.error("has the rule " + rule + ", which names no command or category. Correct or remove it.");
         }
+    }
+
+    /** Returns rules that lead to this selector. One for a command or category hides all earlier ones for the same. */
+    String text() {
+        Map<String, String> last = new LinkedHashMap<>();
+        for (String rule : commands) {
+            last.remove(rule.substring(1));
+            last.put(rule.substring(1), rule);
+        }
+        String numbers = databases
+                .map(all -> all.stream().map(String::valueOf).collect(Collectors.joining(",", "db=", "")))
+                .orElse("alldbs");
+        return Stream.of(
+                        keys,
+                        List.of(numbers, "resetchannels"),
+                        channels,
+                        List.of(last.getOrDefault("@all", "-@all")),
+                        last.values())
+                .flatMap(Collection::stream)
+                .distinct()
+                .collect(Collectors.joining(" "));
     }
 
     boolean hasCommands() {
