@@ -20,7 +20,7 @@ groups:
         annotations:
           summary: >-
             Some partitions have no leader, so their keys are unavailable.
-            {{ range printf "quorate_finding{job='%s',kind=~'down|partitions'}" $labels.job | query }}{{ .Labels.action }} {{ end }}
+            {{ range printf `quorate_finding{job='%s',kind=~'down|partitions'}` $labels.job | query }}{{ .Labels.action }} {{ end }}
       - alert: QuorateSalvageAwaited
         expr: sum by (job) (quorate_salvage_awaited) > 0
         for: 1m
@@ -33,7 +33,7 @@ groups:
         annotations:
           summary: >-
             A worker is down.
-            {{ range printf "quorate_finding{job='%s',kind=~'down'}" $labels.job | query }}{{ .Labels.action }} {{ end }}
+            {{ range printf `quorate_finding{job='%s',kind=~'down'}` $labels.job | query }}{{ .Labels.action }} {{ end }}
       - alert: QuorateControllerDown
         expr: sum by (job) (quorate_controllers_up) < sum by (job) (quorate_controllers)
         for: 1m
@@ -41,7 +41,7 @@ groups:
         annotations:
           summary: >-
             A controller is down.
-            {{ range printf "quorate_finding{job='%s',kind=~'down|controller'}" $labels.job | query }}{{ .Labels.action }} {{ end }}
+            {{ range printf `quorate_finding{job='%s',kind=~'down|controller'}` $labels.job | query }}{{ .Labels.action }} {{ end }}
       - alert: QuorateUnderReplicated
         expr: sum by (job) (quorate_partitions_under_replicated) > 0
         for: 10m
@@ -49,7 +49,7 @@ groups:
         annotations:
           summary: >-
             Some partitions are under-replicated.
-            {{ range printf "quorate_finding{job='%s',kind=~'down|partitions'}" $labels.job | query }}{{ .Labels.action }} {{ end }}
+            {{ range printf `quorate_finding{job='%s',kind=~'down|partitions'}` $labels.job | query }}{{ .Labels.action }} {{ end }}
       - alert: QuorateWorkerDegraded
         expr: quorate_worker_degraded > 0
         for: 1m
